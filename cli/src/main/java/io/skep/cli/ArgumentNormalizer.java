@@ -21,9 +21,6 @@ final class ArgumentNormalizer {
     }
 
     private static boolean isLongOptionWithOneDash(String arg) {
-        return arg.length() > 2
-                && arg.charAt(0) == '-'
-                && Character.isLetter(arg.charAt(1))
-                && arg.charAt(2) != '=';
+        return arg.length() > 2 && arg.charAt(0) == '-' && Character.isLetter(arg.charAt(1)) && arg.charAt(2) != '=';
     }
 }

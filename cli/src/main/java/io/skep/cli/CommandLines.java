@@ -72,7 +72,8 @@ public final class CommandLines {
 
     private CommandLine commandLine(List<Subcommands.Subcommand> subcommands) {
         CommandLine skep = new CommandLine(new SkepCommand(context));
-        subcommands.forEach(each -> skep.addSubcommand(each.name(), each.factory().get()));
+        subcommands.forEach(
+                each -> skep.addSubcommand(each.name(), each.factory().get()));
         skep.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
         HelpLayout.apply(skep);
         return skep.setOverwrittenOptionsAllowed(true)
@@ -126,7 +127,8 @@ public final class CommandLines {
         if (hints.isEmpty()) {
             UnmatchedArgumentException.printSuggestions(exception, err);
         }
-        err.println("To see the available options, run `" + command.getCommandSpec().qualifiedName() + " --help`.");
+        err.println(
+                "To see the available options, run `" + command.getCommandSpec().qualifiedName() + " --help`.");
         err.flush();
         return ExitCode.FAILED.number();
     }

@@ -30,7 +30,8 @@ final class EnvironmentArguments {
             return arguments;
         }
         List<String> extraArgs = parse(environment, VARIABLE);
-        extraArgs.addAll(parse(environment, VARIABLE + "_" + arguments.get(commandIndex).replace('-', '_')));
+        extraArgs.addAll(
+                parse(environment, VARIABLE + "_" + arguments.get(commandIndex).replace('-', '_')));
         if (extraArgs.isEmpty()) {
             return arguments;
         }

@@ -53,7 +53,8 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
 
     /** Prints an internal error with its stack trace and returns its exit code. */
     static int reportBug(Throwable failure, PrintWriter err) {
-        err.println("This is a bug in skep " + SkepVersion.NUMBER + ". Please report it and include the following output:");
+        err.println(
+                "This is a bug in skep " + SkepVersion.NUMBER + ". Please report it and include the following output:");
         failure.printStackTrace(new EscapingWriter(err, () -> false));
         err.flush();
         return ExitCode.BUG.number();
@@ -61,7 +62,8 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
 
     private static String messageOf(Exception failure) {
         return switch (failure) {
-            case InterruptedException _ -> "Interrupted. Progress so far is saved in the state. Run `skep apply` to resume.";
+            case InterruptedException _ ->
+                "Interrupted. Progress so far is saved in the state. Run `skep apply` to resume.";
             case UncheckedIOException wrapped -> withCause(rawMessageOf(wrapped), String.valueOf(wrapped.getCause()));
             default -> rawMessageOf(failure);
         };

@@ -14,13 +14,12 @@ import java.util.regex.Pattern;
  * as {@code docker-machine}.
  */
 final class MachineEntryPoint {
-    
+
     private static final String COMMAND = "machine";
     private static final Pattern CHDIR = Pattern.compile("--?chdir=(.+)");
     private static final int INTERRUPTED = 130;
 
     private MachineEntryPoint() {}
-
 
     /**
      * Runs {@code [-chdir=DIR] machine ...} and returns its exit code. Does nothing and returns empty for any other
@@ -35,8 +34,8 @@ final class MachineEntryPoint {
         }
         String program = programName() + (hasChdir ? " " + rawArgs.getFirst() : "") + " " + COMMAND;
         Path directory = Path.of(hasChdir ? chdir.group(1) : "");
-        return OptionalInt.of(
-                run(new DockerMachine(program, context, Optional.of(directory), Main::run), args.subList(1, args.size())));
+        return OptionalInt.of(run(
+                new DockerMachine(program, context, Optional.of(directory), Main::run), args.subList(1, args.size())));
     }
 
     /** Runs the arguments as {@code docker-machine} would, and returns the exit code. */

@@ -17,14 +17,14 @@ class ArgumentNormalizerTest {
         "-json, --json",
         "-help, --help"
     })
-    void accepts_a_long_option_with_one_dash(String typed, String expected) {
-        assertThat(ArgumentNormalizer.normalize(List.of(typed))).containsExactly(expected);
+    void accepts_a_long_option_with_one_dash(String argument, String expected) {
+        assertThat(ArgumentNormalizer.normalize(List.of(argument))).containsExactly(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--auto-approve", "-h", "-h=1", "-", "--", "-1", "-10", "plan", "replicas=3", "a-b", ""})
-    void leaves_other_arguments_unchanged(String typed) {
-        assertThat(ArgumentNormalizer.normalize(List.of(typed))).containsExactly(typed);
+    void leaves_other_arguments_unchanged(String argument) {
+        assertThat(ArgumentNormalizer.normalize(List.of(argument))).containsExactly(argument);
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the shell completion script. */
 class CompletionTest {
-    private static final String TWO = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
             thing "b" {
@@ -20,22 +20,22 @@ class CompletionTest {
             output "first" { value = thing.a.id }
             """;
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", TWO);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
     @Test
     void the_script_lists_every_command_and_is_valid_bash() throws Exception {
-        String script = here.type("completion").out();
+        String script = cli.run("completion").out();
 
         assertThat(script).contains(Subcommands.names());
         Process bash =
                 new ProcessBuilder("bash", "-n").redirectErrorStream(true).start();
-        try (var in = bash.outputWriter()) {
-            in.write(script);
+        try (var stdin = bash.outputWriter()) {
+            stdin.write(script);
         }
         assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEmpty();

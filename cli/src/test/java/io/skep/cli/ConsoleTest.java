@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep console}, which evaluates one expression per line of input. */
 class ConsoleTest {
-    private static final String TWO = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
             thing "b" {
@@ -23,19 +23,19 @@ class ConsoleTest {
             output "first" { value = thing.a.id }
             """;
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", TWO);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
     @Test
     void evaluates_expressions_line_by_line() {
-        Left left = here.answering("1 + 2 * 3\nthing.b.color\n\nupper(\"a\")\nexit\n9\n", "console");
+        Result result = cli.runWithInput("1 + 2 * 3\nthing.b.color\n\nupper(\"a\")\nexit\n9\n", "console");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out()).isEqualTo("7\n\"blue\"\n\"A\"\n");
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).isEqualTo("7\n\"blue\"\n\"A\"\n");
     }
 
     @ParameterizedTest
@@ -43,40 +43,40 @@ class ConsoleTest {
     void input_may_have_a_byte_order_mark_and_crlf(String encoding) {
         byte[] input = "\uFEFF1 + 2\r\nupper(\"é\")\r\nexit\r\n9\r\n".getBytes(Charset.forName(encoding));
 
-        Left left = here.answering(input, "console");
+        Result result = cli.runWithInput(input, "console");
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).isEqualTo("3\n\"É\"\n");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).isEqualTo("3\n\"É\"\n");
     }
 
     @Test
     void input_may_be_shorter_than_a_byte_order_mark() {
-        assertThat(here.answering("", "console").exit()).isZero();
-        assertThat(here.answering("7", "console").out()).isEqualTo("7\n");
+        assertThat(cli.runWithInput("", "console").exit()).isZero();
+        assertThat(cli.runWithInput("7", "console").out()).isEqualTo("7\n");
     }
 
     @Test
     void resolves_unknown_values_from_the_state_after_apply() {
-        assertThat(here.answering("thing.a.id\n", "console").out()).isEqualTo("(known after apply)\n");
-        here.type("apply", "-auto-approve");
+        assertThat(cli.runWithInput("thing.a.id\n", "console").out()).isEqualTo("(known after apply)\n");
+        cli.run("apply", "-auto-approve");
 
-        assertThat(here.answering("\"<${thing.a.id}>\"\n", "console").out()).matches("\"<.+>\"\n");
+        assertThat(cli.runWithInput("\"<${thing.a.id}>\"\n", "console").out()).matches("\"<.+>\"\n");
     }
 
     @Test
     void reports_an_error_and_continues_with_the_next_line() {
-        Left left = here.answering("thing.c.id\n1 +\n2\n", "console");
+        Result result = cli.runWithInput("thing.c.id\n1 +\n2\n", "console");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.out()).isEqualTo("2\n");
-        assertThat(left.err()).contains("no thing named \"c\"");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out()).isEqualTo("2\n");
+        assertThat(result.err()).contains("no thing named \"c\"");
     }
 
     @Test
     void hides_sensitive_values() {
-        here.write("main.hcl", "variable \"p\" { sensitive = true }\n");
-        here.environment("SKEP_VAR_p", "hunter2");
+        cli.write("main.hcl", "variable \"p\" { sensitive = true }\n");
+        cli.setEnvironment("SKEP_VAR_p", "hunter2");
 
-        assertThat(here.answering("\"x${var.p}\"\n", "console").out()).isEqualTo("(sensitive value)\n");
+        assertThat(cli.runWithInput("\"x${var.p}\"\n", "console").out()).isEqualTo("(sensitive value)\n");
     }
 }

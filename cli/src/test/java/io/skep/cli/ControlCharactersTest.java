@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.EscapingWriter;
 import java.io.PrintWriter;
@@ -24,16 +24,16 @@ class ControlCharactersTest {
             output "text" { value = "\\u001b[2J\\nx" }
             """;
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", TOPOLOGY);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
     private void assertEscaped(String... arguments) {
-        Left left = here.type(arguments);
-        assertThat(left.out() + left.err()).contains("\\u001b").doesNotContainPattern("[\\p{Cc}\\u202e&&[^\\n]]");
+        Result result = cli.run(arguments);
+        assertThat(result.out() + result.err()).contains("\\u001b").doesNotContainPattern("[\\p{Cc}\\u202e&&[^\\n]]");
     }
 
     @Test
@@ -48,17 +48,17 @@ class ControlCharactersTest {
         assertEscaped("output", "no\u001b[2J");
         assertEscaped("no\u001b[2J");
         assertEscaped("plan", "-no\u001b[2J");
-        here.write("main.hcl", "thing \"a\" { nope = 1 } # \u001b[2J\n");
+        cli.write("main.hcl", "thing \"a\" { nope = 1 } # \u001b[2J\n");
         assertEscaped("validate");
     }
 
     @Test
     void raw_and_json_output_preserve_the_exact_value() {
-        here.type("apply", "-auto-approve");
+        cli.run("apply", "-auto-approve");
 
-        assertThat(here.type("output", "-raw", "text").out()).isEqualTo("\u001b[2J\nx");
+        assertThat(cli.run("output", "-raw", "text").out()).isEqualTo("\u001b[2J\nx");
         assertThat(JsonMapper.shared()
-                        .readTree(here.type("output", "-json", "text").out())
+                        .readTree(cli.run("output", "-json", "text").out())
                         .asString())
                 .isEqualTo("\u001b[2J\nx");
     }

@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,88 +16,91 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the encryption of states and saved plans from the command line. */
 class EncryptionTest {
-    private static final String ONE = "skep { name = \"shop\" }\nthing \"a\" { color = \"canary\" }\n";
-    private static final String KEY = "SKEP_STATE_PASSPHRASE";
+    private static final String TOPOLOGY = "skep { name = \"shop\" }\nthing \"a\" { color = \"canary\" }\n";
+    private static final String PASSPHRASE_VARIABLE = "SKEP_STATE_PASSPHRASE";
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", ONE);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
     /** Returns the concatenated content of all files in {@code .skep}. */
-    private String kept() {
-        try (Stream<Path> files = Files.walk(here.file(".skep"))) {
-            StringBuilder all = new StringBuilder();
+    private String readStoredFiles() {
+        try (Stream<Path> files = Files.walk(cli.file(".skep"))) {
+            StringBuilder content = new StringBuilder();
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                all.append(Files.readString(file, StandardCharsets.UTF_8));
+                content.append(Files.readString(file, StandardCharsets.UTF_8));
             }
-            return all.toString();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return content.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static void succeeded(Left left) {
-        assertThat(left.err()).isEmpty();
-        assertThat(left.exit()).isZero();
+    private static void assertSucceeded(Result result) {
+        assertThat(result.err()).isEmpty();
+        assertThat(result.exit()).isZero();
     }
 
     @Test
     void a_passphrase_in_the_environment_encrypts_state_journal_and_plan() throws Exception {
-        here.environment(KEY, "correct horse battery");
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "correct horse battery");
 
-        succeeded(here.type("plan", "-out=saved.plan"));
-        succeeded(here.type("apply", "saved.plan"));
+        assertSucceeded(cli.run("plan", "-out=saved.plan"));
+        assertSucceeded(cli.run("apply", "saved.plan"));
 
-        assertThat(kept()).contains("argon2id").doesNotContain("canary").doesNotContain("horse");
-        assertThat(Files.readString(here.file("saved.plan")))
+        assertThat(readStoredFiles())
+                .contains("argon2id")
+                .doesNotContain("canary")
+                .doesNotContain("horse");
+        assertThat(Files.readString(cli.file("saved.plan")))
                 .contains("argon2id")
                 .doesNotContain("canary");
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(here.type("show").out()).contains("canary");
-        assertThat(here.type("show", "saved.plan").out()).contains("canary");
-        assertThat(here.type("state", "pull").out()).contains("canary", "format_version");
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(cli.run("show").out()).contains("canary");
+        assertThat(cli.run("show", "saved.plan").out()).contains("canary");
+        assertThat(cli.run("state", "pull").out()).contains("canary", "format_version");
     }
 
     @Test
     void plan_fails_with_a_missing_or_wrong_key() {
-        here.environment(KEY, "correct horse battery");
-        succeeded(here.type("apply", "-auto-approve"));
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "correct horse battery");
+        assertSucceeded(cli.run("apply", "-auto-approve"));
 
-        here.environment(KEY, "");
-        Left without = here.type("plan");
-        here.environment(KEY, "wrong horse battery");
-        Left wrong = here.type("plan");
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "");
+        Result withoutKey = cli.run("plan");
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "wrong horse battery");
+        Result withWrongKey = cli.run("plan");
 
-        assertThat(without.exit()).isEqualTo(1);
-        assertThat(without.err()).contains("is encrypted").contains(KEY);
-        assertThat(wrong.exit()).isEqualTo(1);
-        assertThat(wrong.err()).contains("No configured key decrypts").doesNotContain("horse");
+        assertThat(withoutKey.exit()).isEqualTo(1);
+        assertThat(withoutKey.err()).contains("is encrypted").contains(PASSPHRASE_VARIABLE);
+        assertThat(withWrongKey.exit()).isEqualTo(1);
+        assertThat(withWrongKey.err()).contains("No configured key decrypts").doesNotContain("horse");
     }
 
     @Test
     void a_plaintext_state_is_refused_until_rekey_encrypts_all_generations() {
-        succeeded(here.type("apply", "-auto-approve"));
-        assertThat(kept()).contains("canary");
-        here.environment(KEY, "correct horse battery");
+        assertSucceeded(cli.run("apply", "-auto-approve"));
+        assertThat(readStoredFiles()).contains("canary");
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "correct horse battery");
 
-        Left refused = here.type("plan");
-        Left rekeyed = here.type("state", "rekey");
+        Result refused = cli.run("plan");
+        Result rekeyed = cli.run("state", "rekey");
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("is not encrypted").contains("skep state rekey");
-        succeeded(rekeyed);
+        assertSucceeded(rekeyed);
         assertThat(rekeyed.out()).contains("are now encrypted").contains("serial is 2");
-        assertThat(kept()).doesNotContain("canary");
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(here.type("state", "generations").out()).contains("complete");
+        assertThat(readStoredFiles()).doesNotContain("canary");
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(cli.run("state", "generations").out()).contains("complete");
     }
 
     @Test
     void a_key_is_rotated_with_the_old_key_as_fallback() {
-        String block = """
+        String template = """
                 skep {
                   name = "shop"
                   state {
@@ -120,44 +123,46 @@ class EncryptionTest {
                 }
                 thing "a" { color = "canary" }
                 """;
-        here.environment("SKEP_VAR_old", "correct horse battery");
-        here.write("main.hcl", block.formatted("old", ""));
-        succeeded(here.type("apply", "-auto-approve"));
-        here.environment("SKEP_VAR_new", "a much better passphrase");
+        cli.setEnvironment("SKEP_VAR_old", "correct horse battery");
+        cli.write("main.hcl", template.formatted("old", ""));
+        assertSucceeded(cli.run("apply", "-auto-approve"));
+        cli.setEnvironment("SKEP_VAR_new", "a much better passphrase");
 
-        here.write("main.hcl", block.formatted("new", ""));
-        assertThat(here.type("plan").err()).contains("fallback");
-        here.write("main.hcl", block.formatted("new", "fallback { passphrase = var.old }"));
-        succeeded(here.type("state", "rekey"));
-        here.write("main.hcl", block.formatted("new", ""));
+        cli.write("main.hcl", template.formatted("new", ""));
+        assertThat(cli.run("plan").err()).contains("fallback");
+        cli.write("main.hcl", template.formatted("new", "fallback { passphrase = var.old }"));
+        assertSucceeded(cli.run("state", "rekey"));
+        cli.write("main.hcl", template.formatted("new", ""));
 
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void refuses_a_saved_plan_that_is_unencrypted_or_uses_another_key() {
-        succeeded(here.type("plan", "-out=clear.plan"));
-        here.environment(KEY, "correct horse battery");
+        assertSucceeded(cli.run("plan", "-out=clear.plan"));
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "correct horse battery");
 
-        assertThat(here.type("apply", "clear.plan").err())
+        assertThat(cli.run("apply", "clear.plan").err())
                 .contains("clear.plan is not encrypted")
                 .contains("Run `skep plan` again");
-        here.environment(KEY, "");
-        succeeded(here.type("apply", "clear.plan"));
-        here.environment(KEY, "correct horse battery");
-        succeeded(here.type("state", "rekey"));
-        here.write("main.hcl", ONE.replace("canary", "other"));
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "");
+        assertSucceeded(cli.run("apply", "clear.plan"));
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "correct horse battery");
+        assertSucceeded(cli.run("state", "rekey"));
+        cli.write("main.hcl", TOPOLOGY.replace("canary", "other"));
 
-        succeeded(here.type("plan", "-out=saved.plan"));
-        here.environment(KEY, "wrong horse battery");
-        assertThat(here.type("apply", "saved.plan").err()).contains("No configured key decrypts");
-        assertThat(here.type("show").err()).contains("No configured key decrypts");
+        assertSucceeded(cli.run("plan", "-out=saved.plan"));
+        cli.setEnvironment(PASSPHRASE_VARIABLE, "wrong horse battery");
+        assertThat(cli.run("apply", "saved.plan").err()).contains("No configured key decrypts");
+        assertThat(cli.run("show").err()).contains("No configured key decrypts");
     }
 
     @Test
     void reports_errors_in_the_state_block() {
-        for (List<String> each : List.of(
-                List.of("encryption { passphrase = \"in the file for all\" }", "must not be written in a topology file"),
+        for (List<String> testCase : List.of(
+                List.of(
+                        "encryption { passphrase = \"in the file for all\" }",
+                        "must not be written in a topology file"),
                 List.of("encryption { passphrase = local.x }", "local"),
                 List.of("encryption { passphrases = \"x\" }", "Did you mean \"passphrase\"?"),
                 List.of("encryption { program = [] }", "list of non-sensitive strings"),
@@ -167,23 +172,27 @@ class EncryptionTest {
                 List.of("postgress { url = \"postgres://db/skep\" }", "Did you mean \"postgres\"?"),
                 List.of("s3 {\n bucket = \"b\"\n regions = \"x\"\n }", "Did you mean \"region\"?"),
                 List.of("http { address = \"file:///etc\" }", "must be a URL"))) {
-            here.write("main.hcl", "locals { x = 1 }\nskep {\n state {\n" + each.get(0) + "\n }\n}\nthing \"a\" {}\n");
+            cli.write(
+                    "main.hcl", "locals { x = 1 }\nskep {\n state {\n" + testCase.get(0) + "\n }\n}\nthing \"a\" {}\n");
 
-            Left left = here.type("plan");
+            Result result = cli.run("plan");
 
-            assertThat(left.exit()).as(each.get(0)).isEqualTo(1);
-            assertThat(left.err()).as(each.get(0)).contains(each.get(1)).doesNotContain("CANARY");
+            assertThat(result.exit()).as(testCase.get(0)).isEqualTo(1);
+            assertThat(result.err())
+                    .as(testCase.get(0))
+                    .contains(testCase.get(1))
+                    .doesNotContain("CANARY");
         }
     }
 
     @Test
     void an_unmigrated_state_is_not_treated_as_empty() {
-        succeeded(here.type("apply", "-auto-approve"));
-        here.write(
+        assertSucceeded(cli.run("apply", "-auto-approve"));
+        cli.write(
                 "main.hcl",
-                ONE.replace("{ name", "{\n state {\n http { address = \"http://127.0.0.1:9/shop\" }\n }\n name"));
+                TOPOLOGY.replace("{ name", "{\n state {\n http { address = \"http://127.0.0.1:9/shop\" }\n }\n name"));
 
-        assertThat(here.type("plan").exit()).isEqualTo(1);
-        assertThat(here.fleet.objects()).hasSize(1);
+        assertThat(cli.run("plan").exit()).isEqualTo(1);
+        assertThat(cli.fleet.objects()).hasSize(1);
     }
 }

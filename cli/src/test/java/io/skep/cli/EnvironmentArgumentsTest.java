@@ -9,33 +9,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EnvironmentArgumentsTest {
-    private static List<String> with(String all, String plan, String... typed) {
-        return EnvironmentArguments.addTo(List.of(typed), Map.of("SKEP_CLI_ARGS", all, "SKEP_CLI_ARGS_plan", plan));
+    private static List<String> expand(String commonArgs, String planArgs, String... args) {
+        return EnvironmentArguments.addTo(
+                List.of(args), Map.of("SKEP_CLI_ARGS", commonArgs, "SKEP_CLI_ARGS_plan", planArgs));
     }
 
     @Test
     void inserts_arguments_after_the_command_so_that_explicit_ones_win() {
-        assertThat(with("-no-color", "-parallelism=3", "--chdir", "there", "plan", "--parallelism=5"))
+        assertThat(expand("-no-color", "-parallelism=3", "--chdir", "there", "plan", "--parallelism=5"))
                 .containsExactly("--chdir", "there", "plan", "--no-color", "--parallelism=3", "--parallelism=5");
     }
 
     @Test
     void command_specific_arguments_apply_only_to_that_command() {
-        assertThat(with("", "-concise", "apply")).containsExactly("apply");
-        assertThat(with("-no-color", "", "-version")).containsExactly("-version");
+        assertThat(expand("", "-concise", "apply")).containsExactly("apply");
+        assertThat(expand("-no-color", "", "-version")).containsExactly("-version");
     }
 
     @Test
     void quotes_keep_an_argument_together() {
-        assertThat(with("", "  -var='name=two words' -var \"a=$1\" ", "plan"))
+        assertThat(expand("", "  -var='name=two words' -var \"a=$1\" ", "plan"))
                 .containsExactly("plan", "--var=name=two words", "--var", "a=$1");
     }
 
     @Test
     void a_command_uses_arguments_from_the_environment_unless_overridden(@TempDir Path directory) {
-        Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
-        here.environment("SKEP_CLI_ARGS_plan", "-detailed-exitcode -parallelism=3");
+        FakeFleetCli cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+        cli.setEnvironment("SKEP_CLI_ARGS_plan", "-detailed-exitcode -parallelism=3");
 
-        assertThat(here.type("plan", "-parallelism=5").exit()).isEqualTo(2);
+        assertThat(cli.run("plan", "-parallelism=5").exit()).isEqualTo(2);
     }
 }

@@ -38,7 +38,7 @@ class ExamplesTest {
             Path.of(System.getProperty("skep.home")).resolve("examples");
 
     /** Examples whose drivers depend on cloud SDKs, which only an installed skep has. */
-    private static final Set<String> ON_LIBRARIES = Set.of("aws", "google", "jclouds");
+    private static final Set<String> SDK_EXAMPLES = Set.of("aws", "google", "jclouds");
 
     /** Variables that the examples require the user to set. */
     private static final Map<String, String> ENVIRONMENT = Map.of("SKEP_VAR_ssh_from", "[\"198.51.100.7/32\"]");
@@ -47,14 +47,16 @@ class ExamplesTest {
         return examples(false);
     }
 
-    static List<Path> examplesOnLibraries() throws IOException {
+    static List<Path> sdkExamples() throws IOException {
         return examples(true);
     }
 
-    private static List<Path> examples(boolean onLibraries) throws IOException {
-        try (Stream<Path> folders = Files.list(EXAMPLES)) {
-            return folders.filter(directory -> Files.exists(directory.resolve("main.hcl")))
-                    .filter(directory -> ON_LIBRARIES.contains(directory.getFileName().toString()) == onLibraries)
+    private static List<Path> examples(boolean needsSdk) throws IOException {
+        try (Stream<Path> directories = Files.list(EXAMPLES)) {
+            return directories
+                    .filter(directory -> Files.exists(directory.resolve("main.hcl")))
+                    .filter(directory ->
+                            SDK_EXAMPLES.contains(directory.getFileName().toString()) == needsSdk)
                     .sorted()
                     .toList();
         }
@@ -63,14 +65,14 @@ class ExamplesTest {
     @Test
     void finds_the_examples() throws IOException {
         assertThat(examples())
-                .extracting(each -> each.getFileName().toString())
+                .extracting(example -> example.getFileName().toString())
                 .contains("docker-full-stack", "quickstart", "shop", "simulated");
     }
 
     @ParameterizedTest
     @MethodSource("examples")
     void an_example_produces_its_expected_plan(Path example) throws IOException {
-        String text = PlanView.render(planOfNothingYet(example), new TreeMap<>(), AnsiStyle.PLAIN);
+        String text = PlanView.render(planFromEmptyState(example), new TreeMap<>(), AnsiStyle.PLAIN);
         Path expected = example.resolve("expected.plan");
         if (System.getProperty("skep.examples", "").equals("write")) {
             Files.writeString(expected, text);
@@ -103,16 +105,17 @@ class ExamplesTest {
         assertThat(left.exit()).isZero();
     }
 
-    private static Plan planOfNothingYet(Path example) {
+    private static Plan planFromEmptyState(Path example) {
         Components components = Components.real();
-        Diagnostics problems = new Diagnostics();
-        Optional<Topology> topology = new TopologyReader(components.blocks(), ENVIRONMENT, problems)
+        Diagnostics diagnostics = new Diagnostics();
+        Optional<Topology> topology = new TopologyReader(components.blocks(), ENVIRONMENT, diagnostics)
                 .read(example, List.of())
                 .map(components::complete);
-        assertThat(problems.list()).isEmpty();
-        State nothing = new State("lineage", 0, "", new TreeMap<>(), new TreeMap<>());
-        return new Planner(components.types(), components.rules(), (_, _) -> Optional.empty(), new SecretDigest("lineage"))
-                .plan(topology.orElseThrow(), nothing, new TreeMap<>(), PlanOptions.DEFAULT)
+        assertThat(diagnostics.list()).isEmpty();
+        State emptyState = new State("lineage", 0, "", new TreeMap<>(), new TreeMap<>());
+        return new Planner(
+                        components.types(), components.rules(), (_, _) -> Optional.empty(), new SecretDigest("lineage"))
+                .plan(topology.orElseThrow(), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
                 .plan()
                 .orElseThrow();
     }

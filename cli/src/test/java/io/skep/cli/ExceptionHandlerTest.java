@@ -39,14 +39,14 @@ class ExceptionHandlerTest {
     }
 
     private int run(Exception failure) {
-        return new CommandLine(new Throwing(failure))
+        return new CommandLine(new ThrowingCommand(failure))
                 .setErr(new PrintWriter(err))
                 .setExecutionExceptionHandler(new ExceptionHandler())
                 .execute();
     }
 
     @Command
-    private record Throwing(Exception failure) implements Callable<Integer> {
+    private record ThrowingCommand(Exception failure) implements Callable<Integer> {
         @Override
         public Integer call() throws Exception {
             throw failure;

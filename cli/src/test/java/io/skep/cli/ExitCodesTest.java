@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.text.value.Values;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
  * interruption.
  */
 class ExitCodesTest {
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
     }
 
     @Test
@@ -38,49 +38,49 @@ class ExitCodesTest {
 
         assertThat(rows)
                 .containsAll(Arrays.stream(ExitCode.values())
-                        .map(each -> Integer.toString(each.number()))
+                        .map(code -> Integer.toString(code.number()))
                         .toList());
     }
 
     @Test
     void exits_with_0_on_success_1_on_error_and_2_on_changes() {
-        assertThat(here.type("plan").exit()).isZero();
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isEqualTo(2);
-        assertThat(here.type("plan", "-no-such-option").exit()).isEqualTo(1);
-        assertThat(here.write("main.hcl", "thing {").type("plan").exit()).isEqualTo(1);
+        assertThat(cli.run("plan").exit()).isZero();
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isEqualTo(2);
+        assertThat(cli.run("plan", "-no-such-option").exit()).isEqualTo(1);
+        assertThat(cli.write("main.hcl", "thing {").run("plan").exit()).isEqualTo(1);
     }
 
     @Test
     void exits_with_4_when_the_state_is_locked() throws InterruptedException {
-        here.type("apply", "-auto-approve");
-        try (StateLock _ = here.lock()) {
-            Left left = here.type("apply", "-auto-approve");
+        cli.run("apply", "-auto-approve");
+        try (StateLock _ = cli.lock()) {
+            Result result = cli.run("apply", "-auto-approve");
 
-            assertThat(left.exit()).isEqualTo(4);
+            assertThat(result.exit()).isEqualTo(4);
         }
     }
 
     @Test
     void exits_with_5_for_a_stale_plan() {
-        here.type("plan", "-out=p");
-        here.type("apply", "-auto-approve");
-        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
+        cli.run("plan", "-out=p");
+        cli.run("apply", "-auto-approve");
+        cli.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
-        assertThat(here.type("apply", "p").exit()).isEqualTo(5);
+        assertThat(cli.run("apply", "p").exit()).isEqualTo(5);
     }
 
     @Test
     void exits_with_6_after_a_partial_apply() {
-        here.fleet.fail("dress thing.a", 1);
+        cli.fleet.fail("dress thing.a", 1);
 
-        assertThat(here.type("apply", "-auto-approve").exit()).isEqualTo(6);
+        assertThat(cli.run("apply", "-auto-approve").exit()).isEqualTo(6);
     }
 
     @Test
     void exits_with_8_when_an_invariant_would_be_violated() {
-        here.write("main.hcl", "thing \"square\" {}\n");
+        cli.write("main.hcl", "thing \"square\" {}\n");
 
-        assertThat(here.type("plan").exit()).isEqualTo(8);
+        assertThat(cli.run("plan").exit()).isEqualTo(8);
     }
 
     @Test
@@ -95,11 +95,11 @@ class ExitCodesTest {
 
     @Test
     void exits_with_70_for_an_error_that_picocli_does_not_catch() {
-        here.dieOf(new NoClassDefFoundError("Screen"));
+        cli.injectError(new NoClassDefFoundError("Screen"));
 
-        Left left = here.type("plan");
+        Result result = cli.run("plan");
 
-        assertThat(left.exit()).isEqualTo(70);
-        assertThat(left.err()).contains("bug in skep", "NoClassDefFoundError: Screen");
+        assertThat(result.exit()).isEqualTo(70);
+        assertThat(result.err()).contains("bug in skep", "NoClassDefFoundError: Screen");
     }
 }

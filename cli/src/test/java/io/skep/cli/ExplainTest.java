@@ -16,13 +16,13 @@ class ExplainTest {
 
     @Test
     void lists_the_blocks_without_an_argument() {
-        assertThat(type("explain")).isZero();
+        assertThat(run("explain")).isZero();
         assertThat(out.toString()).contains("host, engine,", "service", "stack", "skep explain host");
     }
 
     @Test
     void shows_the_fields_of_a_block_and_the_commands_for_its_nested_blocks() {
-        assertThat(type("explain", "service")).isZero();
+        assertThat(run("explain", "service")).isZero();
         assertThat(out.toString())
                 .containsPattern("image +string +required")
                 .containsPattern("update \\{ \\} +block +skep explain service.update");
@@ -30,7 +30,7 @@ class ExplainTest {
 
     @Test
     void shows_the_details_of_a_field() {
-        assertThat(type("explain", "service.update.parallelism")).isZero();
+        assertThat(run("explain", "service.update.parallelism")).isZero();
         assertThat(out.toString())
                 .startsWith("service.update.parallelism: whole number\n")
                 .contains("updates the resource in place");
@@ -38,9 +38,9 @@ class ExplainTest {
 
     @Test
     void selects_a_driver_by_its_label() {
-        assertThat(type("explain", "host.driver")).isZero();
+        assertThat(run("explain", "host.driver")).isZero();
         assertThat(out.toString()).contains("generic", "lab", "skep explain host.driver.");
-        assertThat(type("explain", "host.driver.generic")).isZero();
+        assertThat(run("explain", "host.driver.generic")).isZero();
         assertThat(out.toString()).containsPattern("address +string").containsPattern("jump \\{ \\} +blocks");
     }
 
@@ -52,11 +52,11 @@ class ExplainTest {
         "host.driver.labb, \"labb\" is not a block or field in host.driver. Did you mean \"lab\"?"
     })
     void rejects_an_unknown_name_and_suggests_the_closest(String path, String message) {
-        assertThat(type("explain", path)).isEqualTo(1);
+        assertThat(run("explain", path)).isEqualTo(1);
         assertThat(err.toString()).contains(message);
     }
 
-    private int type(String... words) {
-        return Main.run(List.of(words), new PrintWriter(out, true), new PrintWriter(err, true));
+    private int run(String... args) {
+        return Main.run(List.of(args), new PrintWriter(out, true), new PrintWriter(err, true));
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code skep graph}, which renders the dependency graph. */
 class GraphTest {
-    private static final String TWO = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
             thing "b" {
@@ -20,16 +20,16 @@ class GraphTest {
             output "first" { value = thing.a.id }
             """;
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", TWO);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
     @Test
     void renders_the_topology_as_dot() {
-        assertThat(here.type("graph").out()).isEqualTo("""
+        assertThat(cli.run("graph").out()).isEqualTo("""
                 digraph skep {
                   rankdir = "LR";
                   node [shape = rect];
@@ -42,10 +42,10 @@ class GraphTest {
 
     @Test
     void renders_the_topology_as_mermaid() {
-        here.write(
+        cli.write(
                 "main.hcl", "thing \"a\" {\n  for_each = toset([\"x\"])\n}\nthing \"b\" { depends_on = [thing.a] }\n");
 
-        assertThat(here.type("graph", "-type=mermaid").out()).isEqualTo("""
+        assertThat(cli.run("graph", "-type=mermaid").out()).isEqualTo("""
                 flowchart LR
                   n0["thing.a[#quot;x#quot;]"]
                   n1["thing.b"]
@@ -55,7 +55,7 @@ class GraphTest {
 
     @Test
     void the_svg_has_every_node_and_edge_and_valid_dimensions() {
-        String svg = here.type("graph", "-type=svg").out();
+        String svg = cli.run("graph", "-type=svg").out();
 
         assertThat(svg).startsWith("<svg xmlns=").endsWith("</svg>\n");
         assertThat(svg).contains(">thing.a</text>", ">thing.b</text>").containsOnlyOnce("marker-end");
@@ -64,21 +64,21 @@ class GraphTest {
 
     @Test
     void renders_the_steps_of_a_saved_plan() {
-        here.type("plan", "-out=saved");
+        cli.run("plan", "-out=saved");
 
-        String dot = here.type("graph", "-plan=saved").out();
+        String dot = cli.run("graph", "-plan=saved").out();
 
         assertThat(dot).contains("label =").contains(" -> ");
     }
 
     @Test
     void does_not_render_an_invalid_topology() {
-        here.write("main.hcl", "thing \"a\" { colour = 1 }\n");
+        cli.write("main.hcl", "thing \"a\" { colour = 1 }\n");
 
-        Left left = here.type("graph");
+        Result result = cli.run("graph");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.out()).isEmpty();
-        assertThat(left.err()).contains("colour");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("colour");
     }
 }

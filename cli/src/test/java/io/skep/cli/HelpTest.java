@@ -44,8 +44,8 @@ class HelpTest {
                         List<String> arguments = List.of(example.substring(example.indexOf("skep ") + 5)
                                 .replace("'", "")
                                 .split(" ", -1));
-                        assertThat(skep().parseArgs(
-                                                ArgumentNormalizer.normalize(arguments).toArray(String[]::new))
+                        assertThat(skep().parseArgs(ArgumentNormalizer.normalize(arguments)
+                                                .toArray(String[]::new))
                                         .hasSubcommand())
                                 .isTrue();
                     }

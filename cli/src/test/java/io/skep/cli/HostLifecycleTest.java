@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Test;
  */
 class HostLifecycleTest {
 
-    private static Directives directions(String hcl) {
-        Diagnostics problems = new Diagnostics();
-        return new TopologyReader(Components.real().blocks(), Map.of(), problems)
+    private static Directives readDirectives(String hcl) {
+        Diagnostics diagnostics = new Diagnostics();
+        return new TopologyReader(Components.real().blocks(), Map.of(), diagnostics)
                 .read(Path.of("demo"), Map.of("main.hcl", hcl), Map.of(), List.of())
-                .orElseThrow(() -> new AssertionError(problems.list()))
+                .orElseThrow(() -> new AssertionError(diagnostics.list()))
                 .directives();
     }
 
     @Test
     void lifecycle_settings_apply_to_the_resource_they_concern() {
-        Directives directions = directions("""
+        Directives directives = readDirectives("""
                 host "h" {
                   driver "generic" { address = "10.0.0.1" }
                   engine { version = "28.5" }
@@ -43,18 +43,18 @@ class HostLifecycleTest {
                 swarm {}
                 """);
 
-        Lifecycle host = directions.lifecycle(Address.of("host", "h"));
+        Lifecycle host = directives.lifecycle(Address.of("host", "h"));
         assertThat(host.ignoredPaths()).contains(List.of(".access", ".user"));
         assertThat(host.preventDestroy()).isNotEqualTo(Lifecycle.NONE.preventDestroy());
-        Lifecycle engine = directions.lifecycle(Address.of("engine", "h"));
+        Lifecycle engine = directives.lifecycle(Address.of("engine", "h"));
         assertThat(engine.ignoredPaths()).containsExactly(List.of(".version"));
         assertThat(engine.preventDestroy()).isEqualTo(Lifecycle.NONE.preventDestroy());
-        assertThat(directions.lifecycle(Address.of("node", "h")).ignoresAll()).isTrue();
+        assertThat(directives.lifecycle(Address.of("node", "h")).ignoresAll()).isTrue();
     }
 
     @Test
     void a_host_moves_with_its_engine_and_its_node() {
-        Directives directions = directions("""
+        Directives directives = readDirectives("""
                 host "new" { driver "generic" { address = "10.0.0.1" } }
                 moved {
                   from = host.old
@@ -62,7 +62,7 @@ class HostLifecycleTest {
                 }
                 """);
 
-        assertThat(directions.moves())
+        assertThat(directives.moves())
                 .extracting(Move::from)
                 .containsExactlyInAnyOrder(
                         Address.of("host", "old"),

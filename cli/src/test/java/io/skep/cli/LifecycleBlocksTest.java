@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,25 +11,25 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the effect of {@code lifecycle} and {@code check} blocks on plan and apply. */
 class LifecycleBlocksTest {
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory);
     }
 
-    private Left applied(String topology) {
-        here.write("main.hcl", topology);
-        return here.type("apply", "-auto-approve");
+    private Result applyTopology(String topology) {
+        cli.write("main.hcl", topology);
+        return cli.run("apply", "-auto-approve");
     }
 
-    private void nothingIsLeftToDo() {
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+    private void assertNoChanges() {
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void prevent_destroy_blocks_destruction_and_replacement() {
-        String guarded = """
+        String protectedTopology = """
                 variable "safe" { default = true }
                 thing "a" {
                   size = "small"
@@ -37,20 +37,20 @@ class LifecycleBlocksTest {
                 }
                 thing "b" {}
                 """;
-        applied(guarded);
+        applyTopology(protectedTopology);
 
-        Left destroy = here.type("destroy", "-auto-approve");
+        Result destroy = cli.run("destroy", "-auto-approve");
         assertThat(destroy.exit()).isEqualTo(1);
         assertThat(destroy.err()).contains("Resource cannot be destroyed", "thing.a", "main.hcl:4:3");
-        assertThat(applied(guarded.replace("small", "large")).err()).contains("Resource cannot be destroyed");
-        assertThat(here.fleet.objects()).hasSize(2);
+        assertThat(applyTopology(protectedTopology.replace("small", "large")).err())
+                .contains("Resource cannot be destroyed");
+        assertThat(cli.fleet.objects()).hasSize(2);
 
-        assertThat(here.type("destroy", "-auto-approve", "-exclude=thing.a").exit())
+        assertThat(cli.run("destroy", "-auto-approve", "-exclude=thing.a").exit())
                 .isZero();
-        assertThat(here.fleet.objects()).hasSize(1);
-        assertThat(here.type("apply", "-auto-approve", "-var=safe=false").exit())
-                .isZero();
-        nothingIsLeftToDo();
+        assertThat(cli.fleet.objects()).hasSize(1);
+        assertThat(cli.run("apply", "-auto-approve", "-var=safe=false").exit()).isZero();
+        assertNoChanges();
     }
 
     @Test
@@ -63,37 +63,37 @@ class LifecycleBlocksTest {
                   lifecycle { ignore_changes = [color, labels["x"]] }
                 }
                 """;
-        applied(topology);
-        here.fleet.changeExternally("thing.a", "color", Values.text("green"));
+        applyTopology(topology);
+        cli.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
-        applied(topology.replace("here", "there").replace("red", "blue").replace("x = \"1\"", "x = \"2\""));
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
+        applyTopology(topology.replace("here", "there").replace("red", "blue").replace("x = \"1\"", "x = \"2\""));
 
-        assertThat(here.fleet.objects().getFirst().values().get("color")).isEqualTo(Values.text("green"));
-        assertThat(here.fleet.objects().getFirst().values().get("from")).isEqualTo(Values.text("there"));
-        assertThat(here.fleet.objects().getFirst().values().get("labels").toString())
+        assertThat(cli.fleet.objects().getFirst().values().get("color")).isEqualTo(Values.text("green"));
+        assertThat(cli.fleet.objects().getFirst().values().get("from")).isEqualTo(Values.text("there"));
+        assertThat(cli.fleet.objects().getFirst().values().get("labels").toString())
                 .contains("1")
                 .doesNotContain("2");
-        nothingIsLeftToDo();
+        assertNoChanges();
     }
 
     @Test
     void ignore_changes_all_ignores_every_attribute() {
         String topology = "thing \"a\" {\n  color = \"red\"\n  lifecycle { ignore_changes = all }\n}\n";
-        applied(topology);
+        applyTopology(topology);
 
-        here.write("main.hcl", topology.replace("red", "blue").replace("color", "size = \"x\"\n  color"));
+        cli.write("main.hcl", topology.replace("red", "blue").replace("color", "size = \"x\"\n  color"));
 
-        nothingIsLeftToDo();
-        assertThat(here.fleet.objects().getFirst().values().get("color")).isEqualTo(Values.text("red"));
+        assertNoChanges();
+        assertThat(cli.fleet.objects().getFirst().values().get("color")).isEqualTo(Values.text("red"));
     }
 
     @Test
     void ignore_changes_rejects_an_unknown_attribute() {
-        Left left = applied("thing \"a\" {\n  lifecycle { ignore_changes = [colour] }\n}\n");
+        Result result = applyTopology("thing \"a\" {\n  lifecycle { ignore_changes = [colour] }\n}\n");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Did you mean \"color\"?");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("Did you mean \"color\"?");
     }
 
     @Test
@@ -110,23 +110,21 @@ class LifecycleBlocksTest {
                   lifecycle { replace_triggered_by = [thing.a] }
                 }
                 """;
-        applied(topology);
+        applyTopology(topology);
 
-        here.write("main.hcl", topology.replace("\"x\"", "\"y\""));
-        assertThat(here.type("plan").out())
-                .contains("# thing.c must be replaced")
-                .doesNotContain("# thing.b");
-        here.write("main.hcl", topology.replace("\"red\"", "\"blue\""));
-        Left left = here.type("plan", "-json");
+        cli.write("main.hcl", topology.replace("\"x\"", "\"y\""));
+        assertThat(cli.run("plan").out()).contains("# thing.c must be replaced").doesNotContain("# thing.b");
+        cli.write("main.hcl", topology.replace("\"red\"", "\"blue\""));
+        Result result = cli.run("plan", "-json");
 
-        assertThat(left.out()).contains("\"reason\":\"replace_triggered_by\"");
-        assertThat(here.type("apply", "-auto-approve").out()).contains("2 added, 1 changed, 2 destroyed");
-        nothingIsLeftToDo();
+        assertThat(result.out()).contains("\"reason\":\"replace_triggered_by\"");
+        assertThat(cli.run("apply", "-auto-approve").out()).contains("2 added, 1 changed, 2 destroyed");
+        assertNoChanges();
     }
 
     @Test
     void a_condition_that_fails_at_plan_time_stops_the_plan() {
-        Left left = applied("""
+        Result result = applyTopology("""
                 thing "a" {
                   color = "red"
                   lifecycle {
@@ -142,10 +140,10 @@ class LifecycleBlocksTest {
                 }
                 """);
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err())
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err())
                 .contains("Precondition failed", "one is small", "Postcondition failed", "it is red", "main.hcl:5:19");
-        assertThat(here.fleet.objects()).isEmpty();
+        assertThat(cli.fleet.objects()).isEmpty();
     }
 
     @Test
@@ -162,19 +160,19 @@ class LifecycleBlocksTest {
                 thing "b" { from = thing.a.id }
                 """;
 
-        Left left = applied(topology);
+        Result result = applyTopology(topology);
 
-        assertThat(left.exit()).isEqualTo(6);
-        assertThat(left.out()).contains("it is id1");
-        assertThat(here.fleet.objects()).hasSize(1);
-        assertThat(here.type("plan").err()).contains("Postcondition failed", "it is id1");
-        assertThat(applied(topology.replace("id7", "id1")).exit()).isZero();
-        nothingIsLeftToDo();
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.out()).contains("it is id1");
+        assertThat(cli.fleet.objects()).hasSize(1);
+        assertThat(cli.run("plan").err()).contains("Postcondition failed", "it is id1");
+        assertThat(applyTopology(topology.replace("id7", "id1")).exit()).isZero();
+        assertNoChanges();
     }
 
     @Test
     void a_deferred_precondition_is_checked_before_its_resource_is_created() {
-        Left left = applied("""
+        Result result = applyTopology("""
                 thing "a" {}
                 thing "b" {
                   lifecycle {
@@ -186,9 +184,9 @@ class LifecycleBlocksTest {
                 }
                 """);
 
-        assertThat(left.exit()).isEqualTo(6);
-        assertThat(here.fleet.operations()).doesNotContain("make thing.b");
-        assertThat(here.type("state", "list").out()).doesNotContain("thing.b");
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(cli.fleet.operations()).doesNotContain("make thing.b");
+        assertThat(cli.run("state", "list").out()).doesNotContain("thing.b");
     }
 
     @Test
@@ -208,30 +206,30 @@ class LifecycleBlocksTest {
                   }
                 }
                 """;
-        here.write("main.hcl", topology);
+        cli.write("main.hcl", topology);
 
-        Left plan = here.type("plan", "-out=p");
+        Result plan = cli.run("plan", "-out=p");
         assertThat(plan.exit()).isZero();
         assertThat(plan.out()).contains("check.now").contains("one is small").doesNotContain("check.later");
-        assertThat(here.type("show", "-json", "p").out())
+        assertThat(cli.run("show", "-json", "p").out())
                 .contains("\"name\":\"now\",\"to_display\":\"check.now\"},\"status\":\"fail\"")
                 .contains("\"name\":\"later\",\"to_display\":\"check.later\"},\"status\":\"unknown\"");
-        Left apply = here.type("apply", "p");
+        Result apply = cli.run("apply", "p");
 
         assertThat(apply.exit()).isZero();
         assertThat(apply.out()).contains("check.later").contains("a is id1");
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void create_before_destroy_is_refused_when_the_name_stays_the_same() {
         String topology = "thing \"a\" {\n  size = \"small\"\n  lifecycle { create_before_destroy = true }\n}\n";
-        applied(topology);
+        applyTopology(topology);
 
-        Left left = applied(topology.replace("small", "large"));
+        Result result = applyTopology(topology.replace("small", "large"));
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err())
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err())
                 .contains("Cannot create before destroy", "the fleet has only one\nthing called thing.a");
     }
 
@@ -244,16 +242,18 @@ class LifecycleBlocksTest {
                 }
                 thing "b" { from = thing.a.id }
                 """;
-        applied(topology);
-        here.write("main.hcl", topology.replace("one", "two"));
+        applyTopology(topology);
+        cli.write("main.hcl", topology.replace("one", "two"));
 
-        Left plan = here.type("plan", "-out=p");
-        assertThat(plan.out()).contains(" +/- create replacement and then destroy", "# thing.a must be replaced", "1 to change");
-        assertThat(here.type("show", "-json", "p").out()).contains("\"actions\":[\"create\",\"delete\"]");
-        assertThat(here.type("apply", "p").exit()).isZero();
+        Result plan = cli.run("plan", "-out=p");
+        assertThat(plan.out())
+                .contains(" +/- create replacement and then destroy", "# thing.a must be replaced", "1 to change");
+        assertThat(cli.run("show", "-json", "p").out()).contains("\"actions\":[\"create\",\"delete\"]");
+        assertThat(cli.run("apply", "p").exit()).isZero();
 
-        assertThat(here.fleet.operations()).endsWith("make two", "dress two", "dress thing.b", "strip one", "remove one");
-        nothingIsLeftToDo();
-        assertThat(here.type("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
+        assertThat(cli.fleet.operations())
+                .endsWith("make two", "dress two", "dress thing.b", "strip one", "remove one");
+        assertNoChanges();
+        assertThat(cli.run("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
     }
 }

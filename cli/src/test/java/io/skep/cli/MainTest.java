@@ -17,8 +17,8 @@ class MainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "-version", "--version"})
-    void prints_the_version_for_the_command_and_both_flags(String typed) {
-        assertThat(run(typed)).isEqualTo(ExitCode.SUCCESS);
+    void prints_the_version_for_the_command_and_both_flags(String argument) {
+        assertThat(run(argument)).isEqualTo(ExitCode.SUCCESS);
         assertThat(out.toString()).startsWith("skep v").contains(", Java 25").doesNotContain("${");
         assertThat(err.toString()).isEmpty();
     }
@@ -31,8 +31,8 @@ class MainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-h", "-help", "--help"})
-    void help_lists_every_subcommand(String typed) {
-        assertThat(run(typed)).isEqualTo(ExitCode.SUCCESS);
+    void help_lists_every_subcommand(String argument) {
+        assertThat(run(argument)).isEqualTo(ExitCode.SUCCESS);
         assertThat(out.toString()).contains(Subcommands.names()).contains("--chdir");
     }
 
@@ -63,9 +63,9 @@ class MainTest {
     }
 
     private ExitCode run(String... args) {
-        int number = Main.run(List.of(args), new PrintWriter(out, true), new PrintWriter(err, true));
+        int exitCode = Main.run(List.of(args), new PrintWriter(out, true), new PrintWriter(err, true));
         return List.of(ExitCode.values()).stream()
-                .filter(each -> each.number() == number)
+                .filter(code -> code.number() == exitCode)
                 .findFirst()
                 .orElseThrow();
     }

@@ -47,20 +47,20 @@ final class MockBackend implements AutoCloseable {
     synchronized String content() {
         return objects.values().stream()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .flatMap(text -> text.contains("\"skep_format\"") ? decoded(text) : Stream.of(text))
+                .flatMap(text -> text.contains("\"skep_format\"") ? decodeEntries(text) : Stream.of(text))
                 .collect(Collectors.joining("\n"));
     }
 
-    synchronized void loseEverything() {
+    synchronized void clear() {
         objects.clear();
     }
 
     /** Makes the server respond with 503 while the condition holds. */
-    synchronized void downWhile(BooleanSupplier condition) {
+    synchronized void setDownWhile(BooleanSupplier condition) {
         down = condition;
     }
 
-    private static Stream<String> decoded(String document) {
+    private static Stream<String> decodeEntries(String document) {
         return JsonMapper.shared()
                 .readTree(document)
                 .path("kept")
@@ -73,11 +73,11 @@ final class MockBackend implements AutoCloseable {
             byte[] body = exchange.getRequestBody().readAllBytes();
             String path = exchange.getRequestURI().getPath();
             byte[] stored = objects.get(path);
-            String tag = "\"" + Arrays.hashCode(stored) + "\"";
-            String match = exchange.getRequestHeaders().getFirst("If-Match");
+            String etag = "\"" + Arrays.hashCode(stored) + "\"";
+            String ifMatch = exchange.getRequestHeaders().getFirst("If-Match");
             // On a reused connection, delayed ACKs add 40 ms to every response with a body.
             exchange.getResponseHeaders().set("Connection", "close");
-            exchange.getResponseHeaders().set("ETag", tag);
+            exchange.getResponseHeaders().set("ETag", etag);
             if (down.getAsBoolean()) {
                 send(exchange, 503, new byte[0]);
             } else if (path.equals(BUCKET)) {
@@ -87,7 +87,7 @@ final class MockBackend implements AutoCloseable {
             } else if (exchange.getRequestMethod().equals("DELETE")) {
                 objects.remove(path);
                 send(exchange, 200, new byte[0]);
-            } else if ((match != null && !match.equals(tag))
+            } else if ((ifMatch != null && !ifMatch.equals(etag))
                     || (stored != null && exchange.getRequestHeaders().containsKey("If-None-Match"))) {
                 send(exchange, 412, new byte[0]);
             } else {

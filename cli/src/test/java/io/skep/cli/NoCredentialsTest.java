@@ -31,7 +31,7 @@ class NoCredentialsTest {
     @TempDir
     private Path directory;
 
-    private record Left(int exit, String text) {}
+    private record Result(int exit, String output) {}
 
     @ParameterizedTest
     @CsvSource({
@@ -39,16 +39,16 @@ class NoCredentialsTest {
         "openstack, . openrc.sh",
         "plugin, Cannot find docker-machine-driver-linode on the PATH. Install the plugin"
     })
-    void plan_succeeds_and_apply_reports_what_is_missing(String example, String told) throws Exception {
+    void plan_succeeds_and_apply_reports_what_is_missing(String example, String expectedMessage) throws Exception {
         Files.copy(EXAMPLES.resolve(example).resolve("main.hcl"), directory.resolve("main.hcl"));
 
-        Left plan = type("plan");
-        Left apply = type("apply", "-auto-approve");
+        Result plan = run("plan");
+        Result apply = run("apply", "-auto-approve");
 
-        assertThat(plan.exit()).as(plan.text()).isZero();
-        assertThat(plan.text()).contains(countsOf(example));
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(ExitCode.PARTIAL.number());
-        assertThat(apply.text()).contains(told).doesNotContain("a bug in skep");
+        assertThat(plan.exit()).as(plan.output()).isZero();
+        assertThat(plan.output()).contains(expectedSummary(example));
+        assertThat(apply.exit()).as(apply.output()).isEqualTo(ExitCode.PARTIAL.number());
+        assertThat(apply.output()).contains(expectedMessage).doesNotContain("a bug in skep");
     }
 
     @Tag("lab")
@@ -58,17 +58,18 @@ class NoCredentialsTest {
         "google, Run `gcloud auth application-default login`",
         "jclouds, Run `export CLOUDSTACK_KEY=...`"
     })
-    void plan_succeeds_and_apply_reports_what_is_missing_with_an_installed_driver(String example, String told) throws Exception {
-        plan_succeeds_and_apply_reports_what_is_missing(example, told);
+    void plan_succeeds_and_apply_reports_what_is_missing_with_an_installed_driver(
+            String example, String expectedMessage) throws Exception {
+        plan_succeeds_and_apply_reports_what_is_missing(example, expectedMessage);
     }
 
-    private static String countsOf(String example) throws IOException {
+    private static String expectedSummary(String example) throws IOException {
         try (Stream<String> lines = Files.lines(EXAMPLES.resolve(example).resolve("expected.plan"))) {
             return lines.filter(line -> line.startsWith("Plan: ")).findFirst().orElseThrow();
         }
     }
 
-    private Left type(String... words) throws IOException, InterruptedException {
+    private Result run(String... args) throws IOException, InterruptedException {
         ProcessBuilder skep = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -80,20 +81,20 @@ class NoCredentialsTest {
                 System.getProperty("java.class.path"),
                 Main.class.getName(),
                 "-chdir=" + directory);
-        skep.command().addAll(List.of(words));
+        skep.command().addAll(List.of(args));
         skep.environment().keySet().removeIf(name -> CREDENTIALS.matcher(name).matches());
-        skep.environment().putAll(nobody());
+        skep.environment().putAll(anonymousEnvironment());
         Process process = skep.redirectErrorStream(true).start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Left(process.waitFor(), text);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.waitFor(), output);
     }
 
     /** Returns an environment with no stored credentials and no instance role. */
-    private Map<String, String> nobody() {
-        String none = directory.resolve("none").toString();
+    private Map<String, String> anonymousEnvironment() {
+        String missingFile = directory.resolve("none").toString();
         return Map.of(
-                "AWS_CONFIG_FILE", none,
-                "AWS_SHARED_CREDENTIALS_FILE", none,
+                "AWS_CONFIG_FILE", missingFile,
+                "AWS_SHARED_CREDENTIALS_FILE", missingFile,
                 "AWS_EC2_METADATA_DISABLED", "true",
                 "NO_GCE_CHECK", "true",
                 "SKEP_VAR_ssh_from", "[\"198.51.100.7/32\"]");

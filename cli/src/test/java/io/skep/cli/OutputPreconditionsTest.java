@@ -2,22 +2,22 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OutputPreconditionsTest {
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory);
     }
 
-    private void asking(String condition) {
-        here.write("main.hcl", """
+    private void writeTopology(String condition) {
+        cli.write("main.hcl", """
                 thing "a" { color = "red" }
                 output "id" {
                   value = thing.a.id
@@ -31,30 +31,30 @@ class OutputPreconditionsTest {
 
     @Test
     void a_failed_precondition_stops_the_plan() {
-        asking("1 > 2");
+        writeTopology("1 > 2");
 
-        Left left = here.type("plan");
+        Result result = cli.run("plan");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Precondition failed").contains("output.id (main.hcl:5:21): It is not so.");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("Precondition failed").contains("output.id (main.hcl:5:21): It is not so.");
     }
 
     @Test
     void a_satisfied_precondition_reports_nothing() {
-        asking("1 < 2");
+        writeTopology("1 < 2");
 
-        assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
-        assertThat(here.type("output", "id").exit()).isZero();
+        assertThat(cli.run("apply", "-auto-approve").err()).isEmpty();
+        assertThat(cli.run("output", "id").exit()).isZero();
     }
 
     @Test
     void a_deferred_precondition_is_reported_after_apply_and_stops_the_next_plan() {
-        asking("thing.a.id == \"never\"");
+        writeTopology("thing.a.id == \"never\"");
 
-        Left applied = here.type("apply", "-auto-approve");
+        Result applied = cli.run("apply", "-auto-approve");
 
         assertThat(applied.exit()).as(applied.err()).isZero();
         assertThat(applied.out()).contains("It is not so.");
-        assertThat(here.type("plan").err()).contains("output.id (main.hcl:5:21): It is not so.");
+        assertThat(cli.run("plan").err()).contains("output.id (main.hcl:5:21): It is not so.");
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import io.skep.cli.terminal.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests user-defined {@code policy} blocks, which are evaluated against each plan. */
 class PoliciesTest {
-    private static final String TWO = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
             thing "b" {
@@ -21,14 +21,14 @@ class PoliciesTest {
             output "first" { value = thing.a.id }
             """;
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", TWO);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
-    private static final String NOTHING_GOES = """
+    private static final String NO_DELETIONS_POLICY = """
             policy "nothing_goes" {
               condition     = alltrue([for c in plan.resource_changes : !contains(c.change.actions, "delete")])
               error_message = "This would destroy ${join(", ", [for c in plan.resource_changes : c.address if contains(c.change.actions, "delete")])}."
@@ -37,28 +37,28 @@ class PoliciesTest {
 
     @Test
     void a_plan_that_satisfies_the_policies_is_applied() {
-        here.write("policy.hcl", NOTHING_GOES);
+        cli.write("policy.hcl", NO_DELETIONS_POLICY);
 
-        assertThat(here.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(cli.run("apply", "-auto-approve").exit()).isZero();
     }
 
     @Test
     void a_plan_that_violates_a_policy_is_refused_and_changes_nothing() {
-        here.type("apply", "-auto-approve");
-        here.write("policy.hcl", NOTHING_GOES).write("main.hcl", "skep { name = \"shop\" }\n");
+        cli.run("apply", "-auto-approve");
+        cli.write("policy.hcl", NO_DELETIONS_POLICY).write("main.hcl", "skep { name = \"shop\" }\n");
 
-        Left left = here.type("apply", "-auto-approve");
+        Result result = cli.run("apply", "-auto-approve");
 
-        assertThat(left.exit()).isEqualTo(ExitCode.REFUSED.number());
-        assertThat(left.err()).contains("nothing_goes").contains("This would destroy thing.a, thing.b.");
-        assertThat(here.type("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
-        assertThat(here.type("plan", "-out=saved").exit()).isEqualTo(ExitCode.REFUSED.number());
-        assertThat(here.file("saved")).doesNotExist();
+        assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(result.err()).contains("nothing_goes").contains("This would destroy thing.a, thing.b.");
+        assertThat(cli.run("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
+        assertThat(cli.run("plan", "-out=saved").exit()).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(cli.file("saved")).doesNotExist();
     }
 
     @Test
     void an_advisory_policy_only_warns() {
-        here.write("policy.hcl", """
+        cli.write("policy.hcl", """
                 policy "few" {
                   condition     = length(plan.resource_changes) < 2
                   error_message = "Many."
@@ -66,10 +66,10 @@ class PoliciesTest {
                 }
                 """);
 
-        Left left = here.type("plan");
+        Result result = cli.run("plan");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).isZero();
+        assertThat(result.out())
                 .contains("Policy \"few\" is violated")
                 .contains("on policy.hcl line 2, in policy \"few\":\n   2:   condition     = length(")
                 .contains("Many.")
@@ -78,11 +78,11 @@ class PoliciesTest {
 
     @Test
     void a_policy_that_cannot_be_evaluated_is_an_error() {
-        here.write("policy.hcl", "policy \"odd\" {\n  condition = plan.nothing\n  error_message = \"x\"\n}\n");
+        cli.write("policy.hcl", "policy \"odd\" {\n  condition = plan.nothing\n  error_message = \"x\"\n}\n");
 
-        Left left = here.type("plan");
+        Result result = cli.run("plan");
 
-        assertThat(left.exit()).isEqualTo(ExitCode.REFUSED.number());
-        assertThat(left.err()).contains("nothing");
+        assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(result.err()).contains("nothing");
     }
 }

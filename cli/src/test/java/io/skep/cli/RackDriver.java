@@ -45,12 +45,12 @@ public class RackDriver implements Driver {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException {
-        for (Path machine : machines(site, "taken")) {
-            String whose = machine.getFileName().toString();
-            if (whose.equals(mark(tag))) {
-                return Optional.of(found(site, machine));
+        for (Path machine : listMachines(site, "taken")) {
+            String fileName = machine.getFileName().toString();
+            if (fileName.equals(fileNameOf(tag))) {
+                return Optional.of(describe(site, machine));
             }
-            if (whose.startsWith(nameOf(tag) + "@")) {
+            if (fileName.startsWith(nameOf(tag) + "@")) {
                 throw new ForeignHost(
                         "Another owner has allocated a machine under this name: " + machine + ". Rename this host.");
             }
@@ -60,25 +60,25 @@ public class RackDriver implements Driver {
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException {
-        Optional<Found> there = find(site, tag);
-        if (there.isPresent()) {
-            return there.get();
+        Optional<Found> existing = find(site, tag);
+        if (existing.isPresent()) {
+            return existing.get();
         }
-        Path mine = rack(site).resolve("taken").resolve(mark(tag));
-        for (Path machine : machines(site, "free")) {
-            if (moved(machine, mine)) {
-                return found(site, mine);
+        Path allocated = rackDirectory(site).resolve("taken").resolve(fileNameOf(tag));
+        for (Path machine : listMachines(site, "free")) {
+            if (tryMove(machine, allocated)) {
+                return describe(site, allocated);
             }
         }
-        throw new RemoteException("No machine is free in " + rack(site), false);
+        throw new RemoteException("No machine is free in " + rackDirectory(site), false);
     }
 
     /** Releases the machine as it is. A driver for machines shared with untrusted users would wipe it first. */
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException {
-        for (Path machine : machines(site, "taken")) {
-            if (machine.getFileName().toString().equals(mark(tag))) {
-                moved(machine, rack(site).resolve("free").resolve(line(machine)[0]));
+        for (Path machine : listMachines(site, "taken")) {
+            if (machine.getFileName().toString().equals(fileNameOf(tag))) {
+                tryMove(machine, rackDirectory(site).resolve("free").resolve(readKeyscanFields(machine)[0]));
             }
         }
     }
@@ -88,19 +88,19 @@ public class RackDriver implements Driver {
      *
      * @return false if another process moved the file first
      */
-    boolean moved(Path from, Path to) throws RemoteException {
+    boolean tryMove(Path from, Path to) throws RemoteException {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             return true;
-        } catch (NoSuchFileException gone) {
+        } catch (NoSuchFileException e) {
             return false;
-        } catch (IOException failed) {
-            throw new RemoteException("Cannot move " + from + " to " + to + ": " + failed.getMessage(), false, failed);
+        } catch (IOException e) {
+            throw new RemoteException("Cannot move " + from + " to " + to + ": " + e.getMessage(), false, e);
         }
     }
 
     /** Returns the file name that identifies the host's machine, so that it can be found without a state. */
-    private static String mark(HostTag tag) {
+    private static String fileNameOf(HostTag tag) {
         return nameOf(tag) + "@" + tag.owner().lineage();
     }
 
@@ -108,36 +108,36 @@ public class RackDriver implements Driver {
         return tag.owner().topology() + "-" + tag.name();
     }
 
-    private static Path rack(Site site) {
+    private static Path rackDirectory(Site site) {
         return site.path(Values.textOf(site.settings(), "folder").orElse("rack"));
     }
 
-    private static List<Path> machines(Site site, String state) throws RemoteException {
-        try (Stream<Path> files = Files.list(rack(site).resolve(state))) {
+    private static List<Path> listMachines(Site site, String state) throws RemoteException {
+        try (Stream<Path> files = Files.list(rackDirectory(site).resolve(state))) {
             return files.sorted().toList();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             // Never report "not found" here: skep would create the host a second time.
-            throw new RemoteException("Cannot read the rack: " + unreadable.getMessage(), true, unreadable);
+            throw new RemoteException("Cannot read the rack: " + e.getMessage(), true, e);
         }
     }
 
-    private static Found found(Site site, Path machine) throws RemoteException {
-        String[] line = line(machine);
+    private static Found describe(Site site, Path machine) throws RemoteException {
+        String[] fields = readKeyscanFields(machine);
         Endpoint endpoint = new Endpoint(
-                line[0],
+                fields[0],
                 22,
                 "root",
                 Values.textOf(site.settings(), "key").map(site::path),
-                new HostTrust.PublicKey(line[1]));
-        return new Found(line[0], true, Optional.of(endpoint), Optional.empty(), Entries.NONE);
+                new HostTrust.PublicKey(fields[1]));
+        return new Found(fields[0], true, Optional.of(endpoint), Optional.empty(), Entries.NONE);
     }
 
     /** Returns the machine's address and public host key. */
-    private static String[] line(Path machine) throws RemoteException {
+    private static String[] readKeyscanFields(Path machine) throws RemoteException {
         try {
             return Files.readString(machine).strip().split(" ", 2);
-        } catch (IOException unreadable) {
-            throw new RemoteException("Cannot read the rack: " + unreadable.getMessage(), true, unreadable);
+        } catch (IOException e) {
+            throw new RemoteException("Cannot read the rack: " + e.getMessage(), true, e);
         }
     }
 }

@@ -23,14 +23,14 @@ class RackDriverTest extends DriverContract {
 
     @BeforeEach
     void createFreeMachines() throws IOException {
-        Files.createDirectories(rack("taken"));
-        Files.createDirectories(rack("free"));
+        Files.createDirectories(rackDirectory("taken"));
+        Files.createDirectories(rackDirectory("free"));
         for (String address : List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")) {
-            Files.writeString(rack("free").resolve(address), address + " ssh-ed25519 AAAA\n");
+            Files.writeString(rackDirectory("free").resolve(address), address + " ssh-ed25519 AAAA\n");
         }
     }
 
-    private Path rack(String state) {
+    private Path rackDirectory(String state) {
         return folder.resolve("rack").resolve(state);
     }
 
@@ -46,13 +46,13 @@ class RackDriverTest extends DriverContract {
     }
 
     @Override
-    protected Driver dyingAfter(int acts) {
-        AtomicInteger left = new AtomicInteger(acts);
+    protected Driver dyingAfter(int operations) {
+        AtomicInteger remaining = new AtomicInteger(operations);
         return new RackDriver() {
             @Override
-            boolean moved(Path from, Path to) throws RemoteException {
-                boolean moved = super.moved(from, to);
-                if (moved && left.decrementAndGet() == 0) {
+            boolean tryMove(Path from, Path to) throws RemoteException {
+                boolean moved = super.tryMove(from, to);
+                if (moved && remaining.decrementAndGet() == 0) {
                     throw new Killed("the move of " + from);
                 }
                 return moved;
@@ -62,23 +62,23 @@ class RackDriverTest extends DriverContract {
 
     @Override
     protected int objects() throws IOException {
-        try (Stream<Path> taken = Files.list(rack("taken"))) {
+        try (Stream<Path> taken = Files.list(rackDirectory("taken"))) {
             return (int) taken.count();
         }
     }
 
     @Override
     protected Object foreign(HostTag tag) throws IOException {
-        Files.writeString(theirs(tag), "10.0.0.9 ssh-ed25519 AAAA\n");
+        Files.writeString(foreignMachineFile(tag), "10.0.0.9 ssh-ed25519 AAAA\n");
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws IOException {
-        return Files.readString(theirs(tag));
+        return Files.readString(foreignMachineFile(tag));
     }
 
-    private Path theirs(HostTag tag) {
-        return rack("taken").resolve(tag.owner().topology() + "-" + tag.name() + "@somebody");
+    private Path foreignMachineFile(HostTag tag) {
+        return rackDirectory("taken").resolve(tag.owner().topology() + "-" + tag.name() + "@somebody");
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import io.skep.plans.fake.FakeFleet;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -13,27 +13,27 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests moving, forgetting and importing existing resources without changing them. */
 class RefactoringTest {
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory);
     }
 
-    private Left applied(String topology) {
-        here.write("main.hcl", topology);
-        return here.type("apply", "-auto-approve");
+    private Result applyTopology(String topology) {
+        cli.write("main.hcl", topology);
+        return cli.run("apply", "-auto-approve");
     }
 
-    private void nothingIsLeftToDo() {
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+    private void assertNoChanges() {
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void a_moved_resource_is_not_changed() {
-        applied("thing \"a\" { name = \"one\" }\nthing \"b\" { from = thing.a.id }\n");
-        int acts = here.fleet.operations().size();
-        here.write("main.hcl", """
+        applyTopology("thing \"a\" { name = \"one\" }\nthing \"b\" { from = thing.a.id }\n");
+        int operationCount = cli.fleet.operations().size();
+        cli.write("main.hcl", """
                 thing "c" { name = "one" }
                 thing "b" { from = thing.c.id }
                 moved {
@@ -46,27 +46,27 @@ class RefactoringTest {
                 }
                 """);
 
-        Left plan = here.type("plan", "-out=p", "-detailed-exitcode");
+        Result plan = cli.run("plan", "-out=p", "-detailed-exitcode");
 
         assertThat(plan.exit()).isEqualTo(2);
         assertThat(plan.out())
                 .contains("# thing.a has moved to thing.c\n")
                 .contains("Plan: 0 to add, 0 to change, 0 to destroy.");
-        assertThat(here.type("show", "-json", "p").out()).contains("\"previous_address\":\"thing.a\"");
-        assertThat(here.type("plan", "-json").out())
+        assertThat(cli.run("show", "-json", "p").out()).contains("\"previous_address\":\"thing.a\"");
+        assertThat(cli.run("plan", "-json").out())
                 .contains("\"previous_resource\":{\"addr\":\"thing.a\"")
                 .contains("\"action\":\"move\"");
-        assertThat(here.type("apply", "p").exit()).isZero();
-        assertThat(here.fleet.operations()).hasSize(acts);
-        assertThat(here.type("state", "list").out()).isEqualTo("thing.b\nthing.c\n");
-        nothingIsLeftToDo();
+        assertThat(cli.run("apply", "p").exit()).isZero();
+        assertThat(cli.fleet.operations()).hasSize(operationCount);
+        assertThat(cli.run("state", "list").out()).isEqualTo("thing.b\nthing.c\n");
+        assertNoChanges();
     }
 
     @Test
     void count_indexes_can_be_moved_to_for_each_keys() {
-        applied("thing \"a\" {\n  count = 2\n  name = \"n${count.index}\"\n}\n");
+        applyTopology("thing \"a\" {\n  count = 2\n  name = \"n${count.index}\"\n}\n");
 
-        Left left = applied("""
+        Result result = applyTopology("""
                 thing "a" {
                   for_each = toset(["0", "1"])
                   name = "n${each.key}"
@@ -81,15 +81,15 @@ class RefactoringTest {
                 }
                 """);
 
-        assertThat(left.out()).contains("0 added, 0 changed, 0 destroyed");
-        nothingIsLeftToDo();
+        assertThat(result.out()).contains("0 added, 0 changed, 0 destroyed");
+        assertNoChanges();
     }
 
     @Test
     void a_block_moves_with_all_its_instances_and_can_change_in_the_same_plan() {
-        applied("thing \"a\" {\n  for_each = toset([\"x\", \"y\"])\n  name = each.key\n}\n");
+        applyTopology("thing \"a\" {\n  for_each = toset([\"x\", \"y\"])\n  name = each.key\n}\n");
 
-        here.write("main.hcl", """
+        cli.write("main.hcl", """
                 thing "b" {
                   for_each = toset(["x", "y"])
                   name = each.key
@@ -101,66 +101,70 @@ class RefactoringTest {
                 }
                 """);
 
-        assertThat(here.type("plan").out())
+        assertThat(cli.run("plan").out())
                 .contains("(moved from thing.a[\"x\"])")
                 .contains("2 to change");
-        here.type("apply", "-auto-approve");
-        nothingIsLeftToDo();
+        cli.run("apply", "-auto-approve");
+        assertNoChanges();
     }
 
     @Test
     void conflicting_moves_are_errors() {
-        applied("thing \"a\" { name = \"one\" }\nthing \"b\" { name = \"two\" }\n");
+        applyTopology("thing \"a\" { name = \"one\" }\nthing \"b\" { name = \"two\" }\n");
         String move = "moved {\n  from = thing.%s\n  to = thing.%s\n}\n";
 
-        assertThat(applied("thing \"b\" { name = \"two\" }\n" + move.formatted("a", "b"))
+        assertThat(applyTopology("thing \"b\" { name = \"two\" }\n" + move.formatted("a", "b"))
                         .err())
                 .contains("Move destination already exists");
-        assertThat(applied("thing \"a\" { name = \"one\" }\n" + move.formatted("a", "c"))
+        assertThat(applyTopology("thing \"a\" { name = \"one\" }\n" + move.formatted("a", "c"))
                         .err())
                 .contains("Moved resource is still declared");
-        assertThat(applied(move.formatted("a", "c") + move.formatted("a", "d")).err())
+        assertThat(applyTopology(move.formatted("a", "c") + move.formatted("a", "d"))
+                        .err())
                 .contains("Ambiguous moved blocks");
-        assertThat(applied(move.formatted("a", "c") + move.formatted("b", "c")).err())
+        assertThat(applyTopology(move.formatted("a", "c") + move.formatted("b", "c"))
+                        .err())
                 .contains("Ambiguous moved blocks");
-        assertThat(applied(move.formatted("a", "c") + move.formatted("c", "a")).err())
+        assertThat(applyTopology(move.formatted("a", "c") + move.formatted("c", "a"))
+                        .err())
                 .contains("Cycle in moved blocks");
-        assertThat(applied(move.formatted("a", "a")).err()).contains("to itself");
-        assertThat(here.fleet.objects()).hasSize(2);
+        assertThat(applyTopology(move.formatted("a", "a")).err()).contains("to itself");
+        assertThat(cli.fleet.objects()).hasSize(2);
     }
 
     @Test
     void a_resource_named_after_its_address_cannot_be_moved() {
-        applied("thing \"a\" {}\n");
+        applyTopology("thing \"a\" {}\n");
 
-        Left left = applied("thing \"b\" {}\nmoved {\n  from = thing.a\n  to = thing.b\n}\n");
+        Result result = applyTopology("thing \"b\" {}\nmoved {\n  from = thing.a\n  to = thing.b\n}\n");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("the fleet calls it\nby its address");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("the fleet calls it\nby its address");
     }
 
     @Test
     void removed_with_destroy_false_forgets_a_resource_without_destroying_it() {
-        applied("thing \"a\" {}\nthing \"b\" {}\n");
-        here.write("main.hcl", "thing \"b\" {}\nremoved {\n  from = thing.a\n  lifecycle { destroy = false }\n}\n");
+        applyTopology("thing \"a\" {}\nthing \"b\" {}\n");
+        cli.write("main.hcl", "thing \"b\" {}\nremoved {\n  from = thing.a\n  lifecycle { destroy = false }\n}\n");
 
-        assertThat(here.type("plan").out())
+        assertThat(cli.run("plan").out())
                 .contains("# thing.a will be removed from the state, but will not be destroyed")
                 .contains("1 to forget");
-        here.type("apply", "-auto-approve");
+        cli.run("apply", "-auto-approve");
 
-        assertThat(here.fleet.objects()).hasSize(2);
-        assertThat(here.type("state", "list").out()).isEqualTo("thing.b\n");
-        nothingIsLeftToDo();
-        assertThat(applied("thing \"b\" {}\nremoved {\n  from = thing.b\n}\n").err())
+        assertThat(cli.fleet.objects()).hasSize(2);
+        assertThat(cli.run("state", "list").out()).isEqualTo("thing.b\n");
+        assertNoChanges();
+        assertThat(applyTopology("thing \"b\" {}\nremoved {\n  from = thing.b\n}\n")
+                        .err())
                 .contains("Removed resource is still declared");
     }
 
     @Test
     void an_existing_resource_is_imported_and_then_updated() {
-        here.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("red")));
-        here.fleet.find("k2", "thing.b", Entries.NONE.with("color", Values.text("red")));
-        here.write("main.hcl", """
+        cli.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("red")));
+        cli.fleet.find("k2", "thing.b", Entries.NONE.with("color", Values.text("red")));
+        cli.write("main.hcl", """
                 thing "a" { color = "red" }
                 thing "b" { color = "blue" }
                 import {
@@ -173,26 +177,26 @@ class RefactoringTest {
                 }
                 """);
 
-        Left plan = here.type("plan", "-out=p");
+        Result plan = cli.run("plan", "-out=p");
 
         assertThat(plan.out())
                 .contains("# thing.a will be imported\n  # (imported from \"k1\")")
                 .contains("# thing.b will be updated in place\n  # (imported from \"k2\")")
                 .contains("Plan: 2 to import, 0 to add, 1 to change, 0 to destroy.");
-        assertThat(here.type("show", "-json", "p").out()).contains("\"importing\":{\"id\":\"k1\"}");
-        assertThat(here.type("apply", "p").out()).contains("2 imported, 0 added, 1 changed, 0 destroyed");
-        assertThat(here.fleet.operations()).containsExactly("dress thing.b");
-        nothingIsLeftToDo();
-        assertThat(here.type("destroy", "-auto-approve").exit()).isZero();
-        assertThat(here.fleet.objects()).isEmpty();
+        assertThat(cli.run("show", "-json", "p").out()).contains("\"importing\":{\"id\":\"k1\"}");
+        assertThat(cli.run("apply", "p").out()).contains("2 imported, 0 added, 1 changed, 0 destroyed");
+        assertThat(cli.fleet.operations()).containsExactly("dress thing.b");
+        assertNoChanges();
+        assertThat(cli.run("destroy", "-auto-approve").exit()).isZero();
+        assertThat(cli.fleet.objects()).isEmpty();
     }
 
     @Test
     void import_supports_for_each() {
-        here.fleet.find("k1", "thing.a[\"x\"]", Entries.NONE);
-        here.fleet.find("k2", "thing.a[\"y\"]", Entries.NONE);
+        cli.fleet.find("k1", "thing.a[\"x\"]", Entries.NONE);
+        cli.fleet.find("k2", "thing.a[\"y\"]", Entries.NONE);
 
-        Left left = applied("""
+        Result result = applyTopology("""
                 locals { ids = { x = "k1", y = "k2" } }
                 thing "a" {
                   for_each = local.ids
@@ -204,41 +208,42 @@ class RefactoringTest {
                 }
                 """);
 
-        assertThat(left.out()).contains("2 imported, 0 added");
-        nothingIsLeftToDo();
+        assertThat(result.out()).contains("2 imported, 0 added");
+        assertNoChanges();
     }
 
     @Test
     void a_missing_foreign_or_undeclared_resource_cannot_be_imported() {
-        here.fleet.addForeign("thing.a", Entries.NONE);
+        cli.fleet.addForeign("thing.a", Entries.NONE);
         String topology = "thing \"a\" {}\nimport {\n  to = thing.a\n  id = \"foreign\"\n}\n";
 
-        Left foreign = applied(topology);
+        Result foreign = applyTopology(topology);
         assertThat(foreign.exit()).isEqualTo(1);
         assertThat(foreign.err()).contains("Cannot import resource", "it belongs to somebody");
-        assertThat(applied(topology.replace("thing \"a\"", "thing \"b\"").replace("thing.a", "thing.b"))
+        assertThat(applyTopology(topology.replace("thing \"a\"", "thing \"b\"").replace("thing.a", "thing.b"))
                         .err())
                 .contains("there is no such thing");
-        assertThat(applied(topology.replace("thing.a", "thing.c")).err()).contains("Import target is not declared");
+        assertThat(applyTopology(topology.replace("thing.a", "thing.c")).err())
+                .contains("Import target is not declared");
     }
 
     @Test
     void the_import_command_adds_a_resource_to_the_state_without_changing_it() {
-        here.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("green")));
-        here.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"b\" {}\n");
+        cli.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("green")));
+        cli.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"b\" {}\n");
 
-        Left left = here.type("import", "thing.a", "k1");
+        Result result = cli.run("import", "thing.a", "k1");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("1 imported");
-        assertThat(here.fleet.operations()).isEmpty();
-        assertThat(here.fleet.objects().getFirst().owner()).isEqualTo(FakeFleet.NO_OWNER);
-        assertThat(here.type("plan").out())
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).contains("1 imported");
+        assertThat(cli.fleet.operations()).isEmpty();
+        assertThat(cli.fleet.objects().getFirst().owner()).isEqualTo(FakeFleet.NO_OWNER);
+        assertThat(cli.run("plan").out())
                 .contains("~ color = \"green\" -> \"red\"")
                 .contains("1 to add");
-        assertThat(here.type("import", "thing.a", "k1").err()).contains("already");
-        assertThat(here.type("import", "thing.x", "k1").exit()).isEqualTo(1);
-        here.type("apply", "-auto-approve");
-        nothingIsLeftToDo();
+        assertThat(cli.run("import", "thing.a", "k1").err()).contains("already");
+        assertThat(cli.run("import", "thing.x", "k1").exit()).isEqualTo(1);
+        cli.run("apply", "-auto-approve");
+        assertNoChanges();
     }
 }

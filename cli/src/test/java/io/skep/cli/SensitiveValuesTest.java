@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,65 +20,65 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that sensitive values pass through plan, saved plan, apply and diagnostics without appearing in any of them.
  */
 class SensitiveValuesTest {
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory);
     }
 
     @Test
     void a_saved_plan_with_a_sensitive_file_is_applied() {
-        here.write("ca.key", "hunter2");
-        here.write("main.hcl", "thing \"a\" { color = sensitive(file(\"ca.key\")) }\n");
+        cli.write("ca.key", "hunter2");
+        cli.write("main.hcl", "thing \"a\" { color = sensitive(file(\"ca.key\")) }\n");
 
-        assertThat(here.type("plan", "-out=saved").exit()).isZero();
-        Left left = here.type("apply", "saved");
+        assertThat(cli.run("plan", "-out=saved").exit()).isZero();
+        Result result = cli.run("apply", "saved");
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.exit()).isZero();
-        assertThat(here.file("saved")).content().doesNotContain("hunter2");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.exit()).isZero();
+        assertThat(cli.file("saved")).content().doesNotContain("hunter2");
     }
 
     @Test
     void unknown_variables_for_a_saved_plan_are_warnings_and_the_plan_is_applied() {
-        here.write("main.hcl", """
+        cli.write("main.hcl", """
                 variable "pw" { sensitive = true }
                 thing "a" { color = var.pw }
                 """);
-        here.write("skep.skepvars", "pw = \"hunter2\"\n");
-        assertThat(here.type("plan", "-out=saved").exit()).isZero();
-        here.write("skep.skepvars", "pw = \"hunter2\"\npq = \"hunter3\"\n");
+        cli.write("skep.skepvars", "pw = \"hunter2\"\n");
+        assertThat(cli.run("plan", "-out=saved").exit()).isZero();
+        cli.write("skep.skepvars", "pw = \"hunter2\"\npq = \"hunter3\"\n");
 
-        Left left = here.type("apply", "-var", "pv=1", "saved");
+        Result result = cli.run("apply", "-var", "pv=1", "saved");
 
-        assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out())
                 .contains("Warning: Unknown variable")
                 .contains("There is no variable named \"pq\".")
                 .contains("skep.skepvars line 2")
                 .contains("There is no variable named \"pv\", but -var sets it.");
-        assertThat(left.toString()).doesNotContain("hunter");
+        assertThat(result.toString()).doesNotContain("hunter");
     }
 
     @Test
     void a_saved_plan_without_secrets_reads_no_variables() {
-        here.write("main.hcl", "thing \"a\" { color = \"red\" }\n");
-        assertThat(here.type("plan", "-out=saved").exit()).isZero();
-        here.write("skep.skepvars", "pw = ");
+        cli.write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+        assertThat(cli.run("plan", "-out=saved").exit()).isZero();
+        cli.write("skep.skepvars", "pw = ");
 
-        Left left = here.type("apply", "saved");
+        Result result = cli.run("apply", "saved");
 
-        assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out()).doesNotContain("Warning");
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out()).doesNotContain("Warning");
     }
 
     @Test
     void a_secret_from_a_file_is_never_stored_however_it_is_used() throws IOException {
-        here.write("secret.key", "CANARY-4711");
-        here.write("note.tftpl", "token=${token}");
-        here.environment("SKEP_VAR_pw", "CANARY-0815");
-        here.write("main.hcl", """
+        cli.write("secret.key", "CANARY-4711");
+        cli.write("note.tftpl", "token=${token}");
+        cli.setEnvironment("SKEP_VAR_pw", "CANARY-0815");
+        cli.write("main.hcl", """
                 variable "pw" { sensitive = true }
                 locals {
                   token = sensitive(file("secret.key"))
@@ -97,28 +97,28 @@ class SensitiveValuesTest {
                 }
                 """);
 
-        Left planned = here.type("plan", "-out=saved");
-        Left applied = here.type("apply", "saved");
-        Left told = here.type("show", "saved");
+        Result planned = cli.run("plan", "-out=saved");
+        Result applied = cli.run("apply", "saved");
+        Result shown = cli.run("show", "saved");
 
         assertThat(planned.exit()).as(planned.err()).isZero();
         assertThat(applied.exit()).as(applied.err()).isZero();
-        assertThat(here.fleet.objects().toString()).contains("CANARY-4711!", "A-CANARY-4711", "token=CANARY-4711");
-        assertThat(planned + "" + applied + told).doesNotContain("CANARY", "Q0FOQVJZ");
-        try (Stream<Path> files = Files.walk(here.file("."))) {
+        assertThat(cli.fleet.objects().toString()).contains("CANARY-4711!", "A-CANARY-4711", "token=CANARY-4711");
+        assertThat(planned + "" + applied + shown).doesNotContain("CANARY", "Q0FOQVJZ");
+        try (Stream<Path> files = Files.walk(cli.file("."))) {
             assertThat(files.filter(Files::isRegularFile)
                             .filter(file -> !file.endsWith("secret.key"))
-                            .filter(SensitiveValuesTest::holdsTheSecret))
+                            .filter(SensitiveValuesTest::containsSecret))
                     .isEmpty();
         }
     }
 
-    private static boolean holdsTheSecret(Path file) {
+    private static boolean containsSecret(Path file) {
         try {
             String bytes = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
             return bytes.contains("CANARY") || bytes.contains("Q0FOQVJZ");
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -134,7 +134,7 @@ class SensitiveValuesTest {
                 "\"${upper(sensitive(lower(local.text)))}\"",
             })
     void a_value_written_in_the_topology_cannot_be_made_sensitive(String color) {
-        here.write("main.hcl", """
+        cli.write("main.hcl", """
                 variable "open" { default = "CANARY" }
                 locals {
                   text     = "CANARY"
@@ -142,17 +142,17 @@ class SensitiveValuesTest {
                 }
                 """ + "thing \"a\" { color = " + color + " }\n");
 
-        Left left = here.type("plan", "-out=saved");
+        Result result = cli.run("plan", "-out=saved");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Secret in the topology", "sensitive = true", "sensitive(file(");
-        assertThat(here.file("saved")).doesNotExist();
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("Secret in the topology", "sensitive = true", "sensitive(file(");
+        assertThat(cli.file("saved")).doesNotExist();
     }
 
     @Test
     void an_unchanged_sensitive_output_is_not_a_change() {
-        here.environment("SKEP_VAR_pw", "hunter2");
-        here.write("main.hcl", """
+        cli.setEnvironment("SKEP_VAR_pw", "hunter2");
+        cli.write("main.hcl", """
                 variable "pw" {
                   type      = string
                   sensitive = true
@@ -162,39 +162,39 @@ class SensitiveValuesTest {
                   sensitive = true
                 }
                 """);
-        here.type("apply", "-auto-approve");
+        cli.run("apply", "-auto-approve");
 
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
 
-        here.environment("SKEP_VAR_pw", "hunter3");
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isEqualTo(2);
+        cli.setEnvironment("SKEP_VAR_pw", "hunter3");
+        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isEqualTo(2);
     }
 
     @Test
     void raw_or_json_output_of_a_sensitive_value_fails_and_explains_how_to_get_it() {
-        here.environment("SKEP_VAR_pw", "hunter2");
-        here.write("main.hcl", """
+        cli.setEnvironment("SKEP_VAR_pw", "hunter2");
+        cli.write("main.hcl", """
                 variable "pw" { sensitive = true }
                 output "pw" {
                   value     = var.pw
                   sensitive = true
                 }
                 """);
-        here.type("apply", "-auto-approve");
+        cli.run("apply", "-auto-approve");
 
-        for (String form : List.of("-raw", "-json")) {
-            Left left = here.type("output", form, "pw");
-            assertThat(left.exit()).isEqualTo(1);
-            assertThat(left.out()).isEmpty();
-            assertThat(left.err()).contains("skep console", "nonsensitive(");
+        for (String flag : List.of("-raw", "-json")) {
+            Result result = cli.run("output", flag, "pw");
+            assertThat(result.exit()).isEqualTo(1);
+            assertThat(result.out()).isEmpty();
+            assertThat(result.err()).contains("skep console", "nonsensitive(");
         }
-        assertThat(here.type("output", "pw").out()).isEqualTo("(sensitive value)\n");
+        assertThat(cli.run("output", "pw").out()).isEqualTo("(sensitive value)\n");
     }
 
     @Test
     void a_diagnostic_never_quotes_a_variable_file() {
-        here.write("skep.skepvars", "pw = \"hunter2\"\nports = [\"hunter3\"]\n");
-        here.write("main.hcl", """
+        cli.write("skep.skepvars", "pw = \"hunter2\"\nports = [\"hunter3\"]\n");
+        cli.write("main.hcl", """
                 variable "pw" {
                   type      = string
                   sensitive = true
@@ -209,9 +209,9 @@ class SensitiveValuesTest {
                 }
                 """);
 
-        for (Left left : List.of(here.type("validate"), here.type("validate", "-json"), here.type("plan", "-json"))) {
-            assertThat(left.exit()).isEqualTo(1);
-            assertThat(left.out() + left.err()).contains("Too short.").doesNotContain("hunter2", "hunter3");
+        for (Result result : List.of(cli.run("validate"), cli.run("validate", "-json"), cli.run("plan", "-json"))) {
+            assertThat(result.exit()).isEqualTo(1);
+            assertThat(result.out() + result.err()).contains("Too short.").doesNotContain("hunter2", "hunter3");
         }
     }
 }

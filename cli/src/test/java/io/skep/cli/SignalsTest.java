@@ -36,13 +36,14 @@ class SignalsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM"})
-    void a_signal_lets_running_steps_finish_and_starts_no_new_ones(String signal) throws IOException, InterruptedException {
-        apply("nap \"a\" { millis = 1500 }\nnap \"b\" {\n  millis     = 1\n  depends_on = [nap.a]\n}\n");
+    void a_signal_lets_running_steps_finish_and_starts_no_new_ones(String signal)
+            throws IOException, InterruptedException {
+        startApply("nap \"a\" { millis = 1500 }\nnap \"b\" {\n  millis     = 1\n  depends_on = [nap.a]\n}\n");
         waitFor("nap.a: Take nap.a ...");
 
-        send(signal);
+        sendSignal(signal);
 
-        assertThat(rest())
+        assertThat(readRemainingOutput())
                 .contains("Stopping. Waiting for 1 running step to finish.")
                 .contains("nap.a: Take nap.a: done")
                 .doesNotContain("nap.b: Take")
@@ -50,31 +51,31 @@ class SignalsTest {
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
 
         start("apply", "-auto-approve");
-        assertThat(rest()).doesNotContain("nap.a: Take").contains("nap.b: Take nap.b: done");
+        assertThat(readRemainingOutput()).doesNotContain("nap.a: Take").contains("nap.b: Take nap.b: done");
         assertThat(skep.waitFor()).isZero();
     }
 
     @Test
     void a_second_signal_aborts_running_steps() throws IOException, InterruptedException {
-        apply("nap \"a\" { millis = 3600000 }\n");
+        startApply("nap \"a\" { millis = 3600000 }\n");
         waitFor("nap.a: Take nap.a ...");
 
-        send("INT");
+        sendSignal("INT");
         waitFor("Stopping.");
-        send("INT");
+        sendSignal("INT");
 
-        assertThat(rest()).contains("To resume, run:");
+        assertThat(readRemainingOutput()).contains("To resume, run:");
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
         start("state", "list");
-        assertThat(rest()).isEqualTo("nap.a");
+        assertThat(readRemainingOutput()).isEqualTo("nap.a");
     }
 
-    private void apply(String topology) throws IOException {
+    private void startApply(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
         start("apply", "-auto-approve");
     }
 
-    private void start(String... words) throws IOException {
+    private void start(String... args) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 // A shell ignores SIGINT for tests that run in the background, and child processes inherit that.
                 "env",
@@ -86,26 +87,26 @@ class SignalsTest {
                 System.getProperty("java.class.path"),
                 SlowApply.class.getName(),
                 "-chdir=" + directory));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         skep = new ProcessBuilder(command).redirectErrorStream(true).start();
         output = skep.inputReader();
     }
 
-    private void send(String signal) throws IOException, InterruptedException {
+    private void sendSignal(String signal) throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-" + signal, Long.toString(skep.pid()))
                 .start()
                 .waitFor();
     }
 
-    private void waitFor(String begin) throws IOException {
+    private void waitFor(String prefix) throws IOException {
         String line = "";
-        while (line != null && !line.startsWith(begin)) {
+        while (line != null && !line.startsWith(prefix)) {
             line = output.readLine();
         }
-        assertThat(line).as("a line that starts with " + begin).isNotNull();
+        assertThat(line).as("a line that starts with " + prefix).isNotNull();
     }
 
-    private String rest() {
+    private String readRemainingOutput() {
         return output.lines().collect(Collectors.joining("\n"));
     }
 }

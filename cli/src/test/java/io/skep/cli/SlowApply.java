@@ -37,16 +37,17 @@ import java.util.Map;
 final class SlowApply {
     private SlowApply() {}
 
-    public static void main(String[] words) {
+    public static void main(String[] args) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        Components components = new Components(List.of(new Nap()), List.of(new NapBlock()), List.of(), (_, _) -> new NoHosts());
+        Components components = new Components(
+                List.of(new NapType()), List.of(new NapBlock()), List.of(), (_, _) -> new NoHostConnections());
         System.exit(Main.run(
-                List.of(words),
+                List.of(args),
                 new CommandContext(System.in, out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> components)));
     }
 
     /** A step that sleeps for the given number of milliseconds. */
-    record TakeNap(Address address, long millis) implements Step {
+    record NapStep(Address address, long millis) implements Step {
         @Override
         public Address target() {
             return address;
@@ -64,7 +65,7 @@ final class SlowApply {
         }
     }
 
-    private record Nap() implements ResourceType {
+    private record NapType() implements ResourceType {
         @Override
         public String kind() {
             return "nap";
@@ -72,7 +73,8 @@ final class SlowApply {
 
         @Override
         public Schema schema() {
-            return Schema.of(Attribute.required("millis", new Type.Number(true), "How long to sleep, in milliseconds."));
+            return Schema.of(
+                    Attribute.required("millis", new Type.Number(true), "How long to sleep, in milliseconds."));
         }
 
         @Override
@@ -88,9 +90,9 @@ final class SlowApply {
         }
 
         @Override
-        public List<Step> planSteps(Change change, PlanContext planned) {
+        public List<Step> planSteps(Change change, PlanContext planContext) {
             return change instanceof Change.Create create
-                    ? List.of(new TakeNap(
+                    ? List.of(new NapStep(
                             create.address(),
                             Values.longOf(create.after(), "millis").orElse(0L)))
                     : List.of();
@@ -98,7 +100,7 @@ final class SlowApply {
 
         @Override
         public Map<String, Class<? extends Step>> stepClasses() {
-            return Map.of("TakeNap", TakeNap.class);
+            return Map.of("TakeNap", NapStep.class);
         }
     }
 
@@ -115,7 +117,7 @@ final class SlowApply {
 
         @Override
         public Schema schema() {
-            return new Nap().schema();
+            return new NapType().schema();
         }
 
         @Override
@@ -124,13 +126,16 @@ final class SlowApply {
         }
 
         @Override
-        public List<Resource> resources(EvaluatedBlock item) {
+        public List<Resource> resources(EvaluatedBlock block) {
             return List.of(new Resource(
-                    item.address(), item.body(), item.dependencies(), item.range().toString()));
+                    block.address(),
+                    block.body(),
+                    block.dependencies(),
+                    block.range().toString()));
         }
     }
 
-    private static final class NoHosts implements HostConnections {
+    private static final class NoHostConnections implements HostConnections {
         @Override
         public Looking look(Address host, Entries outputs) {
             throw new IllegalStateException("there is no host");

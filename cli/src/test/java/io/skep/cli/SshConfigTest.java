@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 class SshConfigTest {
     @Test
     void an_unwritable_ssh_config_is_a_warning_after_a_complete_apply(@TempDir Path directory) throws IOException {
-        Playground here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
-        Files.createDirectories(here.file(".skep/ssh_config/full"));
+        FakeFleetCli cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+        Files.createDirectories(cli.file(".skep/ssh_config/full"));
 
-        Left left = here.type("apply", "-auto-approve");
+        Result result = cli.run("apply", "-auto-approve");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("Warning: Cannot write", "Apply complete");
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).contains("Warning: Cannot write", "Apply complete");
     }
 }

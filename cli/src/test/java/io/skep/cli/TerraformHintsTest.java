@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that Terraform's commands, flags and variables either work or produce a hint about the skep equivalent. */
 class TerraformHintsTest {
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
     }
 
     @ParameterizedTest
@@ -35,11 +35,11 @@ class TerraformHintsTest {
         "state replace-provider a b, drivers",
         "destroy -force, -auto-approve"
     })
-    void an_unsupported_command_or_flag_gets_a_hint(String typed, String advice) {
-        Left left = here.type(typed.split(" ", -1));
+    void an_unsupported_command_or_flag_gets_a_hint(String commandLine, String hint) {
+        Result result = cli.run(commandLine.split(" ", -1));
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains(advice);
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains(hint);
     }
 
     @ParameterizedTest
@@ -53,20 +53,20 @@ class TerraformHintsTest {
                 "validate -compact-warnings",
                 "apply -compact-warnings -auto-approve"
             })
-    void common_arguments_work(String typed) {
-        Left left = here.type(typed.split(" ", -1));
+    void common_arguments_work(String commandLine) {
+        Result result = cli.run(commandLine.split(" ", -1));
 
-        assertThat(left.exit()).as(left.err()).isZero();
+        assertThat(result.exit()).as(result.err()).isZero();
     }
 
     @Test
     void compact_warnings_have_no_details() {
-        here.write(
+        cli.write(
                 "check.hcl",
                 "check \"c\" {\n assert {\n condition = thing.a.color == \"blue\"\n error_message = \"It is not blue.\"\n}\n}\n");
 
-        assertThat(here.type("plan").out()).contains("Warning:", "It is not blue.");
-        assertThat(here.type("plan", "-compact-warnings").out())
+        assertThat(cli.run("plan").out()).contains("Warning:", "It is not blue.");
+        assertThat(cli.run("plan", "-compact-warnings").out())
                 .contains("Warning:")
                 .doesNotContain("It is not blue.");
     }
@@ -74,27 +74,27 @@ class TerraformHintsTest {
     @ParameterizedTest
     @ValueSource(strings = {"WORKSPACE", "VAR_size", "CLI_ARGS", "CLI_ARGS_plan"})
     void an_ignored_environment_variable_is_reported_until_its_counterpart_is_set(String name) {
-        here.environment("TF_" + name, "canary");
-        assertThat(here.type("plan").err())
+        cli.setEnvironment("TF_" + name, "canary");
+        assertThat(cli.run("plan").err())
                 .contains("ignores TF_" + name, "SKEP_" + name)
                 .doesNotContain("canary");
 
-        here.environment("SKEP_" + name, name.startsWith("CLI") ? "-no-color" : "staging");
-        assertThat(here.type("plan").err()).isEmpty();
+        cli.setEnvironment("SKEP_" + name, name.startsWith("CLI") ? "-no-color" : "staging");
+        assertThat(cli.run("plan").err()).isEmpty();
     }
 
     @Test
     void a_terraform_block_gets_a_hint() {
-        here.write("backend.hcl", "terraform {}\n");
+        cli.write("backend.hcl", "terraform {}\n");
 
-        assertThat(here.type("plan").err()).contains("Settings go in skep");
+        assertThat(cli.run("plan").err()).contains("Settings go in skep");
     }
 
     @Test
     void a_variable_file_that_only_terraform_loads_is_reported_until_it_is_passed() {
-        here.write("size.hcl", "variable \"size\" { default = 1 }\n").write("terraform.tfvars", "size = 2\n");
+        cli.write("size.hcl", "variable \"size\" { default = 1 }\n").write("terraform.tfvars", "size = 2\n");
 
-        assertThat(here.type("plan").out()).contains("terraform.tfvars", "skep.skepvars");
-        assertThat(here.type("plan", "-var-file=terraform.tfvars").out()).doesNotContain("Warning");
+        assertThat(cli.run("plan").out()).contains("terraform.tfvars", "skep.skepvars");
+        assertThat(cli.run("plan", "-var-file=terraform.tfvars").out()).doesNotContain("Warning");
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class WeightTest {
 
-    private static final List<String> HEAVY = List.of(
+    private static final List<String> HEAVY_CLASS_PREFIXES = List.of(
             "tools.jackson.databind.ObjectMapper",
             "net.schmizz.sshj.SSHClient",
             "org.bouncycastle.",
@@ -38,12 +38,12 @@ class WeightTest {
                 .redirectErrorStream(true)
                 .start();
 
-        List<String> loaded = skep.inputReader().readAllLines();
+        List<String> loadedClasses = skep.inputReader().readAllLines();
 
         assertThat(skep.waitFor()).isZero();
-        assertThat(loaded).anyMatch(line -> line.startsWith(Main.class.getName()));
-        assertThat(loaded)
-                .filteredOn(line -> HEAVY.stream().anyMatch(line::startsWith))
+        assertThat(loadedClasses).anyMatch(line -> line.startsWith(Main.class.getName()));
+        assertThat(loadedClasses)
+                .filteredOn(line -> HEAVY_CLASS_PREFIXES.stream().anyMatch(line::startsWith))
                 .isEmpty();
     }
 }

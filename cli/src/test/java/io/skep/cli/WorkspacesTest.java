@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Playground.Left;
+import io.skep.cli.FakeFleetCli.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests workspaces, which create several clusters from one topology. */
 class WorkspacesTest {
-    private static final String TWO = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
             thing "b" {
@@ -20,55 +20,54 @@ class WorkspacesTest {
             output "first" { value = thing.a.id }
             """;
 
-    private Playground here;
+    private FakeFleetCli cli;
 
     @BeforeEach
-    void directory(@TempDir Path directory) {
-        here = new Playground(directory).write("main.hcl", TWO);
+    void setUp(@TempDir Path directory) {
+        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
     }
 
     @Test
     void each_workspace_has_its_own_state() {
-        here.type("apply", "-auto-approve");
-        assertThat(here.type("workspace", "new", "staging").out()).isEqualTo("Switched to workspace \"staging\".\n");
-        assertThat(here.type("state", "list").out()).isEmpty();
-        assertThat(here.type("workspace", "list").out()).isEqualTo("  default\n* staging\n");
-        assertThat(here.type("workspace", "show").out()).isEqualTo("staging\n");
+        cli.run("apply", "-auto-approve");
+        assertThat(cli.run("workspace", "new", "staging").out()).isEqualTo("Switched to workspace \"staging\".\n");
+        assertThat(cli.run("state", "list").out()).isEmpty();
+        assertThat(cli.run("workspace", "list").out()).isEqualTo("  default\n* staging\n");
+        assertThat(cli.run("workspace", "show").out()).isEqualTo("staging\n");
 
-        here.type("workspace", "select", "default");
+        cli.run("workspace", "select", "default");
 
-        assertThat(here.type("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
+        assertThat(cli.run("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
     }
 
     @Test
     void the_topology_can_read_the_workspace_name() {
-        here.environment("SKEP_WORKSPACE", "staging");
+        cli.setEnvironment("SKEP_WORKSPACE", "staging");
 
-        assertThat(here.answering("skep.workspace\n", "console").out()).isEqualTo("\"staging\"\n");
+        assertThat(cli.runWithInput("skep.workspace\n", "console").out()).isEqualTo("\"staging\"\n");
     }
 
     @Test
     void deleting_a_workspace_with_resources_requires_force() {
-        here.type("workspace", "new", "staging");
-        here.type("apply", "-auto-approve");
-        assertThat(here.type("workspace", "delete", "staging").err()).contains("is the current workspace");
-        here.type("workspace", "select", "default");
+        cli.run("workspace", "new", "staging");
+        cli.run("apply", "-auto-approve");
+        assertThat(cli.run("workspace", "delete", "staging").err()).contains("is the current workspace");
+        cli.run("workspace", "select", "default");
 
-        Left refused = here.type("workspace", "delete", "staging");
+        Result refused = cli.run("workspace", "delete", "staging");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("still has 2 resources");
-        assertThat(here.type("workspace", "delete", "-force", "staging").exit()).isZero();
-        assertThat(here.type("workspace", "list").out()).isEqualTo("* default\n");
+        assertThat(cli.run("workspace", "delete", "-force", "staging").exit()).isZero();
+        assertThat(cli.run("workspace", "list").out()).isEqualTo("* default\n");
     }
 
     @Test
     void invalid_workspace_operations_are_reported() {
-        assertThat(here.type("workspace", "select", "none").err()).contains("Workspace \"none\" does not exist");
-        assertThat(here.type("workspace", "new", "../up").err()).contains("is not a valid workspace name");
-        assertThat(here.type("workspace", "delete", "default").err()).contains("\"default\" cannot be deleted");
-        assertThat(here.type("workspace", "select", "-or-create", "made").exit())
-                .isZero();
-        here.environment("SKEP_WORKSPACE", "other");
-        assertThat(here.type("workspace", "select", "default").err()).contains("SKEP_WORKSPACE=other");
+        assertThat(cli.run("workspace", "select", "none").err()).contains("Workspace \"none\" does not exist");
+        assertThat(cli.run("workspace", "new", "../up").err()).contains("is not a valid workspace name");
+        assertThat(cli.run("workspace", "delete", "default").err()).contains("\"default\" cannot be deleted");
+        assertThat(cli.run("workspace", "select", "-or-create", "made").exit()).isZero();
+        cli.setEnvironment("SKEP_WORKSPACE", "other");
+        assertThat(cli.run("workspace", "select", "default").err()).contains("SKEP_WORKSPACE=other");
     }
 }

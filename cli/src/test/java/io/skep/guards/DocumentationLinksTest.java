@@ -47,7 +47,7 @@ class DocumentationLinksTest {
         List<Link> links = markdownLinks();
 
         assertThat(links).hasSizeGreaterThan(100);
-        assertThat(dead(links)).isEmpty();
+        assertThat(deadLinks(links)).isEmpty();
     }
 
     @Test
@@ -62,7 +62,7 @@ class DocumentationLinksTest {
         }
 
         assertThat(links).isNotEmpty();
-        assertThat(dead(links)).isEmpty();
+        assertThat(deadLinks(links)).isEmpty();
     }
 
     @Test
@@ -93,7 +93,7 @@ class DocumentationLinksTest {
         return links;
     }
 
-    private static List<Link> dead(List<Link> links) throws IOException {
+    private static List<Link> deadLinks(List<Link> links) throws IOException {
         List<Link> dead = new ArrayList<>();
         for (Link link : links) {
             if (!Files.exists(link.target())

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Checks that source files stay small enough to read at one sitting. */
 class FileSizeTest {
     private static final int HARD_LIMIT = 500;
-    private static final int MEDIAN = 90;
-    private static final int NINE_OF_TEN = 260;
+    private static final int MEDIAN_LIMIT = 90;
+    private static final int PERCENTILE_90_LIMIT = 260;
 
     private record Source(Path path, int lines) {
         @Override
@@ -43,12 +43,16 @@ class FileSizeTest {
                 .toList();
         String longest =
                 main.reversed().stream().limit(10).map(Source::toString).collect(Collectors.joining("\n"));
-        assertThat(at(main, 0.5)).as("median lines; longest:\n%s", longest).isLessThanOrEqualTo(MEDIAN);
-        assertThat(at(main, 0.9)).as("90th percentile; longest:\n%s", longest).isLessThanOrEqualTo(NINE_OF_TEN);
+        assertThat(percentile(main, 0.5))
+                .as("median lines; longest:\n%s", longest)
+                .isLessThanOrEqualTo(MEDIAN_LIMIT);
+        assertThat(percentile(main, 0.9))
+                .as("90th percentile; longest:\n%s", longest)
+                .isLessThanOrEqualTo(PERCENTILE_90_LIMIT);
     }
 
-    private static int at(List<Source> sorted, double part) {
-        return sorted.get((int) Math.ceil(sorted.size() * part) - 1).lines();
+    private static int percentile(List<Source> sorted, double fraction) {
+        return sorted.get((int) Math.ceil(sorted.size() * fraction) - 1).lines();
     }
 
     /**
@@ -59,12 +63,12 @@ class FileSizeTest {
         return JavaSources.all().stream()
                 .filter(file -> home.relativize(file).toString().matches(".*\\bsrc/.*"))
                 .filter(file -> part.equals("java") || file.toString().contains("/src/" + part + "/"))
-                .map(this::measured)
+                .map(this::measure)
                 .sorted(Comparator.comparingInt(Source::lines))
                 .toList();
     }
 
-    private Source measured(Path file) {
+    private Source measure(Path file) {
         try (Stream<String> lines = Files.lines(file)) {
             return new Source(home.relativize(file), Math.toIntExact(lines.count()));
         } catch (IOException e) {

@@ -14,7 +14,7 @@ import java.util.Set;
 final class JavaSources {
 
     /** Directories that are skipped, because other processes create and delete files in them while tests run. */
-    private static final Set<String> OUTPUT = Set.of("target", ".git", ".skep");
+    private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", ".git", ".skep");
 
     private JavaSources() {}
 
@@ -25,7 +25,8 @@ final class JavaSources {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 return !directory.equals(home)
-                                && OUTPUT.contains(directory.getFileName().toString())
+                                && SKIPPED_DIRECTORIES.contains(
+                                        directory.getFileName().toString())
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;
             }

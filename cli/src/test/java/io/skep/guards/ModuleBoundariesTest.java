@@ -19,7 +19,7 @@ class ModuleBoundariesTest {
     @ParameterizedTest
     @ValueSource(strings = {"plans", "drivers", "provision", "swarm", "cli"})
     void every_module_is_checked(String module) {
-        assertThat(OurClasses.ALL).anyMatch(type -> type.getName().startsWith("io.skep." + module));
+        assertThat(ProductionClasses.ALL).anyMatch(type -> type.getName().startsWith("io.skep." + module));
     }
 
     @ParameterizedTest
@@ -63,12 +63,14 @@ class ModuleBoundariesTest {
                 .should()
                 .notDependOnEachOther()
                 .ignoreDependency(resideInAPackage("io.skep.drivers.registry"), alwaysTrue())
-                .ignoreDependency(resideInAPackage("io.skep.drivers.host"), resideInAPackage("io.skep.drivers.registry"))
-                .ignoreDependency(resideInAPackage("io.skep.drivers.rules"), resideInAPackage("io.skep.drivers.registry"))
+                .ignoreDependency(
+                        resideInAPackage("io.skep.drivers.host"), resideInAPackage("io.skep.drivers.registry"))
+                .ignoreDependency(
+                        resideInAPackage("io.skep.drivers.rules"), resideInAPackage("io.skep.drivers.registry"))
                 .ignoreDependency(
                         alwaysTrue(),
                         resideInAnyPackage("io.skep.drivers.support", "io.skep.drivers.vm", "io.skep.drivers.host"))
-                .check(OurClasses.ALL);
+                .check(ProductionClasses.ALL);
     }
 
     @Test
@@ -79,7 +81,7 @@ class ModuleBoundariesTest {
                 .resideInAnyPackage(library)
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.skep..").and(resideOutsideOfPackages(library)))
-                .check(OurClasses.ALL);
+                .check(ProductionClasses.ALL);
     }
 
     @Test
@@ -90,7 +92,7 @@ class ModuleBoundariesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("net.schmizz..", "com.hierynomus..")
-                .check(OurClasses.ALL);
+                .check(ProductionClasses.ALL);
     }
 
     private static void forbid(String from, String to) {
@@ -100,6 +102,6 @@ class ModuleBoundariesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(to + "..")
-                .check(OurClasses.ALL);
+                .check(ProductionClasses.ALL);
     }
 }

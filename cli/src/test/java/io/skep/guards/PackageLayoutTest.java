@@ -17,7 +17,7 @@ class PackageLayoutTest {
 
     @Test
     void packages_form_no_cycles() {
-        slices().matching("io.skep.(**)").should().beFreeOfCycles().check(OurClasses.ALL);
+        slices().matching("io.skep.(**)").should().beFreeOfCycles().check(ProductionClasses.ALL);
     }
 
     @Test

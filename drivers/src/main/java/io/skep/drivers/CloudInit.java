@@ -49,7 +49,8 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
                         "MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=\"" + boundary + "\"\n\n")
                 .append(mimePart(boundary, "cloud-config", userData()));
         for (String extraPart : extraParts) {
-            text.append(mimePart(boundary, extraPart.startsWith("#cloud-config") ? "cloud-config" : "x-shellscript", extraPart));
+            text.append(mimePart(
+                    boundary, extraPart.startsWith("#cloud-config") ? "cloud-config" : "x-shellscript", extraPart));
         }
         return text + "--" + boundary + "--\n";
     }

@@ -87,7 +87,9 @@ public interface Driver {
      * @param id the identifier that the user gave for the host
      */
     default Optional<Found> adopt(Site site, HostTag tag, String id) throws RemoteException, InterruptedException {
-        throw new ForeignHost("the " + name() + " driver tags its hosts when it creates them, and this host does not have" + " the tags of this topology");
+        throw new ForeignHost(
+                "the " + name() + " driver tags its hosts when it creates them, and this host does not have"
+                        + " the tags of this topology");
     }
 
     /** Returns the reason why a host cannot move to another resource address, or empty if it can. */

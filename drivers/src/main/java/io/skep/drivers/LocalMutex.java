@@ -31,8 +31,10 @@ public final class LocalMutex {
      * Runs the action while holding the lock, waiting for the lock if necessary. A thread that already holds it does
      * not wait.
      */
-    public static <T> T withLock(Path lockFile, Action<T> action) throws RemoteException, IOException, InterruptedException {
-        ReentrantLock lock = THREAD_LOCKS.computeIfAbsent(lockFile.toAbsolutePath().normalize(), _ -> new ReentrantLock(true));
+    public static <T> T withLock(Path lockFile, Action<T> action)
+            throws RemoteException, IOException, InterruptedException {
+        ReentrantLock lock =
+                THREAD_LOCKS.computeIfAbsent(lockFile.toAbsolutePath().normalize(), _ -> new ReentrantLock(true));
         lock.lockInterruptibly();
         try {
             if (lock.getHoldCount() > 1) {

@@ -1,10 +1,5 @@
 package io.skep.drivers;
 
-import io.skep.plans.text.value.Value.Entries;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -18,5 +13,4 @@ public interface LocalSetup {
 
     /** Installs or starts the software, or fails with a {@link io.skep.plans.failure.UserError} that says why it could not. */
     void run(Consumer<String> progress) throws InterruptedException;
-
 }

@@ -30,12 +30,22 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
 
     /** Returns a site for applying changes, with secrets resolved. */
     public static Site of(ApplyContext context, Entries settings) {
-        return new Site(context.ownership(), context.directory(), context.dataDirectory(), context.resolve(settings), context::progress);
+        return new Site(
+                context.ownership(),
+                context.directory(),
+                context.dataDirectory(),
+                context.resolve(settings),
+                context::progress);
     }
 
     /** Returns a site for adopting an existing machine. Adoption needs no secrets, so they stay unresolved. */
     public static Site adopting(ApplyContext context, Entries settings) {
-        return new Site(context.ownership(), context.directory(), context.dataDirectory(), context.resolveDeferred(settings), context::progress);
+        return new Site(
+                context.ownership(),
+                context.directory(),
+                context.dataDirectory(),
+                context.resolveDeferred(settings),
+                context::progress);
     }
 
     /** Shows a progress message to the user. */

@@ -68,7 +68,8 @@ public final class FakeDriverContext implements ApplyContext {
         TreeMap<String, Value> resolved = new TreeMap<>();
         for (Map.Entry<String, Value> entry : entries.entries().entrySet()) {
             resolved.put(
-                    entry.getKey(), entry.getValue() instanceof Value.Secret secret ? secret.inner() : entry.getValue());
+                    entry.getKey(),
+                    entry.getValue() instanceof Value.Secret secret ? secret.inner() : entry.getValue());
         }
         return new Entries(resolved);
     }

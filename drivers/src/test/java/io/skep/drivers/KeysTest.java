@@ -97,7 +97,8 @@ class KeysTest {
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int round = 0; round < 200; round++) {
                 removedKey.ensure();
-                for (Future<Object> done : threads.invokeAll(List.of(generatedKey::ensure, removal, removal, removal))) {
+                for (Future<Object> done :
+                        threads.invokeAll(List.of(generatedKey::ensure, removal, removal, removal))) {
                     done.get();
                 }
                 assertThat(removedKey.exists()).isFalse();

@@ -60,8 +60,9 @@ public final class ProvisionTypes {
     public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> result = new TreeMap<>(resources);
         Optional<String> rotation = TlsBlock.serversRotation(resources);
-        result.replaceAll((address, resource) ->
-                address.kind().equals(EngineType.KIND) ? EngineType.withCertificateAuthority(resource, rotation) : resource);
+        result.replaceAll((address, resource) -> address.kind().equals(EngineType.KIND)
+                ? EngineType.withCertificateAuthority(resource, rotation)
+                : resource);
         boolean needsAuthority = result.values().stream()
                 .anyMatch(resource -> resource.dependencies().contains(CertificateAuthority.ADDRESS));
         if (needsAuthority && !result.containsKey(CertificateAuthority.ADDRESS)) {

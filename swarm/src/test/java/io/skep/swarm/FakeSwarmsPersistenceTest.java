@@ -66,8 +66,10 @@ class FakeSwarmsPersistenceTest {
     void engines_of_separate_simulations_cannot_join_each_other() throws Exception {
         EngineApi first = new EngineApi("a", new FakeEngine("a", "10.0.0.1", new FakeSwarms()));
         first.post(ApiPath.to("/swarm/init"), EngineJson.parse("{\"Spec\":{}}"));
-        String token =
-                first.getObject(ApiPath.to("/swarm")).path("JoinTokens").path("Worker").asString("");
+        String token = first.getObject(ApiPath.to("/swarm"))
+                .path("JoinTokens")
+                .path("Worker")
+                .asString("");
         FakeEngine other = new FakeEngine("b", "10.0.0.2", new FakeSwarms());
 
         assertThat(catchThrowable(() -> new EngineApi("b", other)

@@ -37,7 +37,8 @@ public final class ResourceUpdateFixture {
 
     /** Returns the differences that a plan would show. */
     public List<Difference> differences(Entries desired) throws InterruptedException {
-        RefreshTarget target = new RefreshTarget(address, Optional.of(desired), Optional.of(storedSpec), context.outputs(address));
+        RefreshTarget target =
+                new RefreshTarget(address, Optional.of(desired), Optional.of(storedSpec), context.outputs(address));
         if (!(type.read(context, target) instanceof Observed.Present observed)) {
             throw new AssertionError(address + " does not exist");
         }
@@ -48,7 +49,8 @@ public final class ResourceUpdateFixture {
 
     /** Returns the steps that update the resource to the given spec. */
     public List<Step> steps(Entries desired) throws InterruptedException {
-        return type.planSteps(new Change.Update(address, storedSpec, desired, differences(desired)), new FakePlanContext());
+        return type.planSteps(
+                new Change.Update(address, storedSpec, desired, differences(desired)), new FakePlanContext());
     }
 
     /** Plans and applies an update to the given spec. */

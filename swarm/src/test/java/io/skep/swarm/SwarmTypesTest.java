@@ -35,7 +35,9 @@ class SwarmTypesTest {
                 .toList();
         assertThat(names).doesNotHaveDuplicates().hasSize(52);
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
-            type.stepClasses().forEach((name, stepType) -> assertThat(stepType.getSimpleName()).isEqualTo(name));
+            type.stepClasses()
+                    .forEach((name, stepType) ->
+                            assertThat(stepType.getSimpleName()).isEqualTo(name));
         }
     }
 
@@ -92,8 +94,9 @@ class SwarmTypesTest {
         Entries body = Entries.NONE
                 .with("image", Values.text("redis"))
                 .with("networks", Values.texts(List.of("showcase", "each[\"a\"]")));
-        Resource service =
-                block("service").resources(evaluatedBlock("service.redis", body)).getFirst();
+        Resource service = block("service")
+                .resources(evaluatedBlock("service.redis", body))
+                .getFirst();
         assertThat(service.dependencies())
                 .containsExactly(
                         Address.each("network", "each", "a"), Address.of("network", "showcase"), Cluster.ADDRESS);
@@ -128,7 +131,8 @@ class SwarmTypesTest {
                     Address.of("host", name), Fleet.spec(name.equals("a") ? "manager" : "worker"), "");
             resources.put(node.address(), node);
         }
-        Resource swarm = Objects.requireNonNull(SwarmTypes.withDefaults(resources).get(Cluster.ADDRESS));
+        Resource swarm =
+                Objects.requireNonNull(SwarmTypes.withDefaults(resources).get(Cluster.ADDRESS));
         assertThat(swarm.dependencies()).containsExactly(Address.of("engine", "a"));
         assertThat(SwarmTypes.withDefaults(new TreeMap<>())).isEmpty();
     }
@@ -142,7 +146,9 @@ class SwarmTypesTest {
                 block("swarm")
                         .resources(evaluatedBlock("swarm.cluster", Entries.NONE.with("log", defaultLog)))
                         .getFirst(),
-                block("service").resources(evaluatedBlock("service.plain", Entries.NONE)).getFirst(),
+                block("service")
+                        .resources(evaluatedBlock("service.plain", Entries.NONE))
+                        .getFirst(),
                 block("service")
                         .resources(evaluatedBlock("service.own", Entries.NONE.with("log", serviceLog)))
                         .getFirst())) {
@@ -154,7 +160,8 @@ class SwarmTypesTest {
         assertThat(spec(completed, "plain").get("log")).isEqualTo(defaultLog);
         assertThat(spec(completed, "own").get("log")).isEqualTo(serviceLog);
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
-        assertThat(new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("log", serviceLog))
+        assertThat(new ResourceUpdateFixture(
+                                fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("log", serviceLog))
                         .differences(Entries.NONE.with("log", defaultLog)))
                 .isEmpty();
     }

@@ -69,7 +69,9 @@ public final class SshConfig {
     private Optional<String> hintFor(ResourceState host, String dockerCommand) {
         return Endpoint.fromOutputs(host.outputs())
                 .filter(_ -> !SimulatedEndpoint.isSimulated(host.outputs()))
-                .map(endpoint -> "\nTo inspect the result on " + SshSyntax.alias(nameOf(host)) + ", run:\n  ssh -F " + Command.quoteAll(List.of(skep.displayPath(file).toString(), SshSyntax.alias(nameOf(host)))) + (endpoint.user().equals("root") ? " " : " sudo ") + dockerCommand);
+                .map(endpoint -> "\nTo inspect the result on " + SshSyntax.alias(nameOf(host)) + ", run:\n  ssh -F "
+                        + Command.quoteAll(List.of(skep.displayPath(file).toString(), SshSyntax.alias(nameOf(host))))
+                        + (endpoint.user().equals("root") ? " " : " sudo ") + dockerCommand);
     }
 
     /** Returns the SSH endpoints by host name, excluding simulated hosts. */

@@ -14,8 +14,8 @@ public final class TlsEngines {
 
     public static TlsEngine find(SkepCommand skep, Optional<String> host, Optional<String> client) {
         State state = skep.state()
-                .orElseThrow(
-                        () -> new UserError("The state is empty. Run `" + skep.invocation() + " apply` to create the resources in the topology."));
+                .orElseThrow(() -> new UserError("The state is empty. Run `" + skep.invocation()
+                        + " apply` to create the resources in the topology."));
         return lookup(skep).find(state, host, client);
     }
 

@@ -46,7 +46,9 @@ public record AdoptReport(LiveSwarm live) {
                 .map(member ->
                         "node " + member.hostname() + " (" + member.address() + ") is not a host in this topology")
                 .forEach(notAdopted::add);
-        resources().forEach(resource -> resource.unsupported().forEach(detail -> notAdopted.add(resource.address() + ": " + detail)));
+        resources()
+                .forEach(resource ->
+                        resource.unsupported().forEach(detail -> notAdopted.add(resource.address() + ": " + detail)));
         return notAdopted;
     }
 
@@ -76,7 +78,8 @@ public record AdoptReport(LiveSwarm live) {
     private static void collectPaths(String path, Entries body, AdoptedResource resource, SortedSet<String> paths) {
         for (Map.Entry<String, Value> entry : body.entries().entrySet()) {
             String entryPath = path + entry.getKey();
-            boolean isBlock = !path.isEmpty() || resource.schema().block(entry.getKey()).isPresent();
+            boolean isBlock =
+                    !path.isEmpty() || resource.schema().block(entry.getKey()).isPresent();
             if (isBlock && entry.getValue() instanceof Entries inner) {
                 collectPaths(entryPath + ".", inner, resource, paths);
             } else if (isBlock

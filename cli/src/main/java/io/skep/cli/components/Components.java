@@ -104,7 +104,8 @@ public record Components(
     }
 
     /** Creates the state store for a topology's backend settings. */
-    public BackendStateStore createStateStore(StateSettings settings, Path dataDirectory, StateEncryption encryption, BackendType.BackendConfig context) {
+    public BackendStateStore createStateStore(
+            StateSettings settings, Path dataDirectory, StateEncryption encryption, BackendType.BackendConfig context) {
         return Backends.createStore(settings, dataDirectory, new StateCodec(types(), encryption), context);
     }
 }

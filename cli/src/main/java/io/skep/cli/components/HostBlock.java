@@ -101,9 +101,10 @@ final class HostBlock implements BlockType {
         if (item.body().get("engine") instanceof Entries engine) {
             SourceRange range = item.sourceRanges().getOrDefault("engine", item.range());
             SourceRange version = item.sourceRanges().getOrDefault("engine.version", range);
-            Resource resource =
-                    EngineType.resource(item.address(), engine, item.dependencies(), range, version, item.diagnostics());
-            resources.add(LegacyType.isTlsManager(item.body()) ? EngineType.withPeerAuthentication(resource) : resource);
+            Resource resource = EngineType.resource(
+                    item.address(), engine, item.dependencies(), range, version, item.diagnostics());
+            resources.add(
+                    LegacyType.isTlsManager(item.body()) ? EngineType.withPeerAuthentication(resource) : resource);
             if (item.body().get("swarm") instanceof Entries) {
                 SourceRange options = item.sourceRanges().getOrDefault("engine.options", range);
                 EngineType.validateSwarmMember(resource, options, item.diagnostics());
@@ -124,12 +125,14 @@ final class HostBlock implements BlockType {
         return resources;
     }
 
-    private static void reportMissingEngine(EvaluatedBlock item, String block, String summary, String swarmDescription) {
+    private static void reportMissingEngine(
+            EvaluatedBlock item, String block, String summary, String swarmDescription) {
         if (item.body().get(block) instanceof Entries) {
             item.diagnostics()
                     .add(Diagnostic.error(
                                     summary,
-                                    item.address() + " is configured to join " + swarmDescription + ", but has no engine block.",
+                                    item.address() + " is configured to join " + swarmDescription
+                                            + ", but has no engine block.",
                                     item.sourceRanges().getOrDefault(block, item.range()))
                             .withHint("Add engine {} to the host block."));
         }

@@ -44,7 +44,8 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
      */
     public static BackendConfig forPlan(SkepCommand skep, Plan plan, List<VariableInput> inputs) {
         Workspace workspace = skep.workspace();
-        StateSettings settings = settingsReader(skep, workspace).read(skep.directory(), plan.sources(), plan.variables(), inputs);
+        StateSettings settings =
+                settingsReader(skep, workspace).read(skep.directory(), plan.sources(), plan.variables(), inputs);
         PlanWorkspace.check(plan, settings, skep.invocation());
         return create(skep, workspace, settings.name().declared() ? settings : settings.withName(plan.topology()));
     }
@@ -63,10 +64,13 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
 
     /** Creates the state store for this backend. */
     public BackendStateStore store() {
-        BackendStateStore store =
-                skep.context().components().get().createStateStore(settings, workspace.directory(), encryption, backendEnvironment(skep));
+        BackendStateStore store = skep.context()
+                .components()
+                .get()
+                .createStateStore(settings, workspace.directory(), encryption, backendEnvironment(skep));
         store.onChange(skep::markChanged);
-        return store.withSharedKeys(new KeyDirectory(workspace.directory()), encryption, new CheckoutKeys(workspace.directory()));
+        return store.withSharedKeys(
+                new KeyDirectory(workspace.directory()), encryption, new CheckoutKeys(workspace.directory()));
     }
 
     /**
@@ -74,7 +78,9 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
      * enabled.
      */
     public BackendConfig reusingKeys(StateEncryption existing) {
-        return existing.isEnabled() == encryption.isEnabled() ? new BackendConfig(skep, workspace, settings, existing) : this;
+        return existing.isEnabled() == encryption.isEnabled()
+                ? new BackendConfig(skep, workspace, settings, existing)
+                : this;
     }
 
     /** Returns a copy that also reads unencrypted data when a key is configured. */
@@ -90,7 +96,8 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
     }
 
     private static BackendConfig create(SkepCommand skep, Workspace workspace, StateSettings settings) {
-        EncryptionKeys keys = new EncryptionKeys(skep.directory(), skep.context().environment());
+        EncryptionKeys keys =
+                new EncryptionKeys(skep.directory(), skep.context().environment());
         return new BackendConfig(skep, workspace, settings, keys.resolve(settings.encryption()));
     }
 

@@ -39,7 +39,9 @@ public final class Checkout {
             return state;
         }
         Checkout checkout = new Checkout(skep);
-        LoadedTopology.read(skep, skep.context().components().get(), variables).topology().ifPresent(checkout::usePathsFrom);
+        LoadedTopology.read(skep, skep.context().components().get(), variables)
+                .topology()
+                .ifPresent(checkout::usePathsFrom);
         return state.map(checkout::localize);
     }
 

@@ -30,7 +30,8 @@ public record CommandContext(
 
     /** Returns the context of the current process. */
     public static CommandContext system(PrintWriter out, PrintWriter err) {
-        return new CommandContext(System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), Components::real);
+        return new CommandContext(
+                System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), Components::real);
     }
 
     /** Returns a copy whose writers escape control characters. */

@@ -70,7 +70,8 @@ public record LoadedTopology(
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
-        ValueResolver resolver = topology.map(parsed -> resolver(skep, components, parsed.sources(), parsed.variables(), inputs))
+        ValueResolver resolver = topology.map(
+                        parsed -> resolver(skep, components, parsed.sources(), parsed.variables(), inputs))
                 .orElse((_, _) -> Optional.empty());
         return new LoadedTopology(topology, reader.policies(), problems.list(), reader.files(), resolver, reader);
     }
@@ -93,13 +94,17 @@ public record LoadedTopology(
      * immediately, unless the plan needs no sensitive value.
      */
     public static ValueResolver resolver(
-            Plan plan, SkepCommand skep, Components components, VariableOptions variables, Consumer<List<Diagnostic>> onWarnings) {
+            Plan plan,
+            SkepCommand skep,
+            Components components,
+            VariableOptions variables,
+            Consumer<List<Diagnostic>> onWarnings) {
         if (plan.sources().values().stream().noneMatch(text -> text.contains("sensitive"))) {
             return new TopologyValueResolver(skep.directory(), skep.environment(), TreeMap::new);
         }
         Diagnostics problems = new Diagnostics();
-        SortedMap<String, Value> secrets =
-                readSensitiveVariables(skep, components, plan.sources(), plan.variables(), variables.inputs(skep.directory()), problems);
+        SortedMap<String, Value> secrets = readSensitiveVariables(
+                skep, components, plan.sources(), plan.variables(), variables.inputs(skep.directory()), problems);
         onWarnings.accept(problems.list().stream().map(Diagnostic::asWarning).toList());
         return new TopologyValueResolver(skep.directory(), skep.environment(), () -> secrets);
     }
@@ -134,10 +139,17 @@ public record LoadedTopology(
     }
 
     private static ValueResolver resolver(
-            SkepCommand skep, Components components, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> commandLineInputs) {
+            SkepCommand skep,
+            Components components,
+            Map<String, String> sources,
+            Map<String, Value> savedValues,
+            Collection<VariableInput> commandLineInputs) {
         Diagnostics alreadyReported = new Diagnostics(); // reported when the topology was read
         return new TopologyValueResolver(
-                skep.directory(), skep.environment(), () -> readSensitiveVariables(skep, components, sources, savedValues, commandLineInputs, alreadyReported));
+                skep.directory(),
+                skep.environment(),
+                () -> readSensitiveVariables(
+                        skep, components, sources, savedValues, commandLineInputs, alreadyReported));
     }
 
     private static SortedMap<String, Value> readSensitiveVariables(

@@ -35,9 +35,12 @@ public final class LockOptions {
     public Duration timeout() {
         Matcher matcher = DURATION.matcher(timeout);
         if (timeout.isEmpty() || !matcher.matches()) {
-            throw new UserError("Invalid value -lock-timeout=" + timeout + ": expected a duration such as 30s, 5m or 1h30m.");
+            throw new UserError(
+                    "Invalid value -lock-timeout=" + timeout + ": expected a duration such as 30s, 5m or 1h30m.");
         }
-        return Duration.ofHours(parseGroup(matcher, 1)).plusMinutes(parseGroup(matcher, 2)).plusSeconds(parseGroup(matcher, 3));
+        return Duration.ofHours(parseGroup(matcher, 1))
+                .plusMinutes(parseGroup(matcher, 2))
+                .plusSeconds(parseGroup(matcher, 3));
     }
 
     /** Acquires the state lock, unless locking is disabled with {@code -lock=false}. */

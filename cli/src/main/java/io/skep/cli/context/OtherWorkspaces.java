@@ -33,7 +33,8 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
                 continue;
             }
             try {
-                readLineage(BackendConfig.forWorkspace(new Workspace(name, current.skepDirectory()), skep, inputs).store())
+                readLineage(BackendConfig.forWorkspace(new Workspace(name, current.skepDirectory()), skep, inputs)
+                                .store())
                         .ifPresent(lineage -> workspaceByLineage.put(lineage, name));
             } catch (UserError | UncheckedIOException e) {
                 readErrors.put(name, String.valueOf(e.getMessage()));
@@ -47,8 +48,7 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
         try {
             return store.load().map(State::lineage);
         } catch (UserError e) {
-            return Optional.of(
-                    store.salvage().state().orElseThrow(() -> e).lineage());
+            return Optional.of(store.salvage().state().orElseThrow(() -> e).lineage());
         }
     }
 
@@ -56,7 +56,8 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
     public void requireUnowned(String lineage, String program) {
         String owner = workspaceByLineage.get(lineage);
         if (owner != null) {
-            throw new UserError("The state with lineage " + lineage + " is not lost: it belongs to workspace \"" + owner + "\". Nothing was changed. To inspect it, run: SKEP_WORKSPACE=" + owner + " " + program + " plan");
+            throw new UserError("The state with lineage " + lineage + " is not lost: it belongs to workspace \"" + owner
+                    + "\". Nothing was changed. To inspect it, run: SKEP_WORKSPACE=" + owner + " " + program + " plan");
         }
     }
 
@@ -64,7 +65,9 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
     public void requireAllReadable(String lineage, String program) {
         if (!readErrors.isEmpty()) {
             String name = readErrors.firstKey();
-            throw new UserError("The state of workspace \"" + name + "\" cannot be read, and lineage " + lineage + " may belong to it. Nothing was changed. To repair that state, run: SKEP_WORKSPACE=" + name + " " + program + " recover\n" + readErrors.get(name));
+            throw new UserError("The state of workspace \"" + name + "\" cannot be read, and lineage " + lineage
+                    + " may belong to it. Nothing was changed. To repair that state, run: SKEP_WORKSPACE=" + name + " "
+                    + program + " recover\n" + readErrors.get(name));
         }
     }
 }

@@ -9,11 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -113,7 +109,6 @@ public final class SkepCommand {
         Path startDirectory = Path.of("").toAbsolutePath();
         return file.startsWith(startDirectory) ? startDirectory.relativize(file) : file;
     }
-
 
     /** Returns the top-level command of a subcommand at any depth. */
     public static SkepCommand of(CommandSpec command) {

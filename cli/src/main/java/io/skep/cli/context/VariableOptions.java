@@ -41,7 +41,9 @@ public final class VariableOptions {
         return Stream.concat(vars.stream(), varFiles.stream())
                 .sorted((left, right) -> Long.compare(left.sequence(), right.sequence()))
                 .map(OrderedInput::input)
-                .map(each -> each instanceof VariableInput.VarFile(Path file) ? new VariableInput.VarFile(directory.resolve(file)) : each)
+                .map(each -> each instanceof VariableInput.VarFile(Path file)
+                        ? new VariableInput.VarFile(directory.resolve(file))
+                        : each)
                 .toList();
     }
 
@@ -74,7 +76,8 @@ public final class VariableOptions {
             if (equals < 1) {
                 throw new TypeConversionException("expected a name and a value, such as -var name=value");
             }
-            VariableInput input = new VariableInput.Flag(text.substring(0, equals).strip(), text.substring(equals + 1));
+            VariableInput input =
+                    new VariableInput.Flag(text.substring(0, equals).strip(), text.substring(equals + 1));
             return new OrderedInput(SEQUENCE.getAndIncrement(), input);
         }
     }

@@ -62,7 +62,8 @@ public final class SvgRenderer {
             node.setDimensions(text.length() * CHARACTER_WIDTH + MARGIN, NODE_HEIGHT);
             nodes.put(id, node);
         });
-        dependencies.edges()
+        dependencies
+                .edges()
                 .forEach(edge -> ElkGraphUtil.createSimpleEdge(nodes.get(edge.from()), nodes.get(edge.to())));
         new RecursiveGraphLayoutEngine().layout(graph, new BasicProgressMonitor());
         return graph;

@@ -118,7 +118,8 @@ public record ClusterHealth(State state, ReadContext context) {
                 || (context.observed(node) instanceof Observed.Present present
                         && !Values.boolOf(present.values(), "joined").orElse(true));
         return isCreated(node) && hasLeft
-                ? Optional.of(new Finding(true, "swarm", name, "the host is no longer a node of the swarm", REPAIR_HINT))
+                ? Optional.of(
+                        new Finding(true, "swarm", name, "the host is no longer a node of the swarm", REPAIR_HINT))
                 : Optional.empty();
     }
 
@@ -143,13 +144,13 @@ public record ClusterHealth(State state, ReadContext context) {
                         NodeStatus::hostname, TreeMap::new, Collectors.mapping(NodeStatus::name, Collectors.toList())))
                 .forEach((hostname, names) -> {
                     if (names.size() > 1) {
-                        findings.add(
-                                new Finding(
-                                        false,
-                                        "hostname",
-                                        "",
-                                        String.join(", ", names) + " share the hostname " + hostname,
-                                        "Docker's output and node.hostname constraints cannot distinguish them. Give each a unique name" + " with `hostnamectl set-hostname`, then restart its engine"));
+                        findings.add(new Finding(
+                                false,
+                                "hostname",
+                                "",
+                                String.join(", ", names) + " share the hostname " + hostname,
+                                "Docker's output and node.hostname constraints cannot distinguish them. Give each a unique name"
+                                        + " with `hostnamectl set-hostname`, then restart its engine"));
                     }
                 });
         for (ServiceStatus service : swarm.services()) {
@@ -172,7 +173,8 @@ public record ClusterHealth(State state, ReadContext context) {
 
     private boolean isCreated(Address address) {
         return state.resource(address)
-                .filter(resourceState -> resourceState.status() != ResourceStatus.MAKING && resourceState.status() != ResourceStatus.REMOVING)
+                .filter(resourceState -> resourceState.status() != ResourceStatus.MAKING
+                        && resourceState.status() != ResourceStatus.REMOVING)
                 .isPresent();
     }
 

@@ -53,7 +53,8 @@ public record Example(String name, String summary, String firstCommand) {
      * Returns the text of each file by its relative path. No file refers to anything outside the example's directory.
      */
     SortedMap<String, String> files() {
-        URL examples = Objects.requireNonNull(Example.class.getResource("examples"), "the examples are missing from the class path");
+        URL examples = Objects.requireNonNull(
+                Example.class.getResource("examples"), "the examples are missing from the class path");
         try {
             URI uri = examples.toURI();
             if (!uri.getScheme().equals("jar")) {
@@ -65,7 +66,8 @@ public record Example(String name, String summary, String firstCommand) {
                     .getLocation()
                     .toURI());
             try (FileSystem jarFileSystem = FileSystems.newFileSystem(jar)) {
-                return files(jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
+                return files(
+                        jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the example " + name + " from " + examples, e);

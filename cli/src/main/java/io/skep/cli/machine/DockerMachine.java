@@ -1,13 +1,12 @@
 package io.skep.cli.machine;
 
-import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.SkepVersion;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.command.MachineCreateCommand;
+import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineHelp;
 import io.skep.cli.machine.invocation.MachineInvocation;
@@ -28,18 +27,29 @@ public final class DockerMachine {
     private static final List<String> HELP_FLAGS = List.of("-h", "--help", "-help");
 
     public static final List<MachineFlag> GLOBAL_FLAGS = List.of(
-            MachineFlag.bool("debug", "Accepted for compatibility and ignored").withShortName("D").withEnvVar("MACHINE_DEBUG"),
+            MachineFlag.bool("debug", "Accepted for compatibility and ignored")
+                    .withShortName("D")
+                    .withEnvVar("MACHINE_DEBUG"),
             MachineFlag.text("storage-path", "", "Configures storage path")
                     .withShortName("s")
                     .withEnvVar("MACHINE_STORAGE_PATH"),
             MachineFlag.text("tls-ca-cert", "", "CA to verify remotes against").withEnvVar("MACHINE_TLS_CA_CERT"),
-            MachineFlag.text("tls-ca-key", "", "Private key to generate certificates").withEnvVar("MACHINE_TLS_CA_KEY"),
-            MachineFlag.text("tls-client-cert", "", "Client cert to use for TLS").withEnvVar("MACHINE_TLS_CLIENT_CERT"),
+            MachineFlag.text("tls-ca-key", "", "Private key to generate certificates")
+                    .withEnvVar("MACHINE_TLS_CA_KEY"),
+            MachineFlag.text("tls-client-cert", "", "Client cert to use for TLS")
+                    .withEnvVar("MACHINE_TLS_CLIENT_CERT"),
             MachineFlag.text("tls-client-key", "", "Private key used in client TLS auth")
                     .withEnvVar("MACHINE_TLS_CLIENT_KEY"),
-            MachineFlag.text("github-api-token", "", "Accepted for compatibility and ignored").withEnvVar("MACHINE_GITHUB_API_TOKEN"),
-            MachineFlag.bool("native-ssh", "Accepted for compatibility and ignored; skep manages its own SSH connections").withEnvVar("MACHINE_NATIVE_SSH"),
-            MachineFlag.text("bugsnag-api-token", "", "Accepted for compatibility and ignored; skep sends no crash reports")
+            MachineFlag.text("github-api-token", "", "Accepted for compatibility and ignored")
+                    .withEnvVar("MACHINE_GITHUB_API_TOKEN"),
+            MachineFlag.bool(
+                            "native-ssh",
+                            "Accepted for compatibility and ignored; skep manages its own SSH connections")
+                    .withEnvVar("MACHINE_NATIVE_SSH"),
+            MachineFlag.text(
+                            "bugsnag-api-token",
+                            "",
+                            "Accepted for compatibility and ignored; skep sends no crash reports")
                     .withEnvVar("MACHINE_BUGSNAG_API_TOKEN"),
             MachineFlag.bool("help", "Show help").withShortName("h"),
             MachineFlag.bool("version", "Print the version").withShortName("v"));
@@ -106,7 +116,8 @@ public final class DockerMachine {
             boolean helpRequested = !args.isEmpty() && HELP_FLAGS.contains(args.getFirst());
             if (command instanceof MachineCreateCommand create && !helpRequested) {
                 ParsedArguments unparsed = ParsedArguments.unparsed(args, context.environment());
-                flags.addAll(create.selectDriver(new MachineInvocation(program, globals, command, unparsed, commandLine, context, topology, skep))
+                flags.addAll(create.selectDriver(new MachineInvocation(
+                                program, globals, command, unparsed, commandLine, context, topology, skep))
                         .flags());
             }
             ParsedArguments arguments = command.parsesFlags() || helpRequested
@@ -121,7 +132,8 @@ public final class DockerMachine {
                                         .toList());
                 return SUCCESS;
             }
-            command.run(new MachineInvocation(program, globals, command, arguments, commandLine, context, topology, skep));
+            command.run(
+                    new MachineInvocation(program, globals, command, arguments, commandLine, context, topology, skep));
             return SUCCESS;
         } catch (MachineUsageException e) {
             return reportUsageError(e, Optional.of(command), flags);
@@ -152,5 +164,4 @@ public final class DockerMachine {
         context.err().println(e.getMessage());
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }
-
 }

@@ -28,7 +28,8 @@ final class MachineCommands {
             new MachineCreateCommand(),
             new MachineEnvCommand(),
             new MachineInspectCommand(),
-            new MachinePropertyCommand("ip", "Get the IP address of a machine", "Argument(s) are one or more machine names."),
+            new MachinePropertyCommand(
+                    "ip", "Get the IP address of a machine", "Argument(s) are one or more machine names."),
             new MachinePowerCommand(MachinePowerCommand.Action.KILL),
             new MachineLsCommand(),
             new MachineProvisionCommand(),

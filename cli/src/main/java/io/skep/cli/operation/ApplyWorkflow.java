@@ -58,14 +58,16 @@ public final class ApplyWorkflow {
      *
      * @param runPreflight whether to run the preflight checks before the first step
      */
-    public ApplyWorkflow(CommandSession session, OutputOptions outputOptions, boolean autoApprove, boolean runPreflight) {
+    public ApplyWorkflow(
+            CommandSession session, OutputOptions outputOptions, boolean autoApprove, boolean runPreflight) {
         this.session = session;
         this.outputOptions = outputOptions;
         this.autoApprove = autoApprove;
         this.runPreflight = runPreflight;
     }
 
-    public ExitCode planAndApply(Topology topology, LoadedTopology loaded, boolean destroy) throws InterruptedException {
+    public ExitCode planAndApply(Topology topology, LoadedTopology loaded, boolean destroy)
+            throws InterruptedException {
         Optional<Plan> planned = session.plan(topology, loaded, destroy);
         if (planned.isEmpty()) {
             return session.planFailureExitCode();
@@ -84,7 +86,8 @@ public final class ApplyWorkflow {
         String operation = destroy ? "destroy" : "apply";
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
-        if (!autoApprove && !new ApprovalPrompt(session.skep().context(), outputOptions).confirm(session, operation, plan)) {
+        if (!autoApprove
+                && !new ApprovalPrompt(session.skep().context(), outputOptions).confirm(session, operation, plan)) {
             session.reporter().hint("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
@@ -116,9 +119,7 @@ public final class ApplyWorkflow {
             TlsEngines.contexts(session.skep()).sync(result.state(), TlsEngines.lookup(session.skep()));
         } catch (UncheckedIOException | UserError e) {
             // Only warn: the cluster is unaffected, and these files are just a convenience.
-            session.reporter()
-                    .hint("Warning: " + e.getMessage()
-                            + (e.getCause() == null ? "" : ": " + e.getCause()));
+            session.reporter().hint("Warning: " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));
         }
         session.reporter().diagnostics(result.warnings(), TopologySources.of(plan));
         if (result.isComplete()) {
@@ -131,12 +132,16 @@ public final class ApplyWorkflow {
         session.reporter().hint(incompleteSummary(plan, result, operation, elapsed));
         return result.interrupted()
                 ? ExitCode.INTERRUPTED
-                : result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
+                : result.commonConvergenceOutcome()
+                        .map(ExitCode::forFailureKind)
+                        .orElse(ExitCode.PARTIAL);
     }
 
-    private ApplyResult execute(Plan plan, ValueResolver resolver, LocalChanges localChanges) throws InterruptedException {
+    private ApplyResult execute(Plan plan, ValueResolver resolver, LocalChanges localChanges)
+            throws InterruptedException {
         StopSignal stop = new StopSignal();
-        InterruptHandler interruptHandler = new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
+        InterruptHandler interruptHandler =
+                new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             Preflight preflight = localChanges.before(preflight(interruptHandler), session.reporter());
             return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan);
@@ -147,7 +152,10 @@ public final class ApplyWorkflow {
         return runPreflight
                 ? (plan, context) -> {
                     checkSwarm(plan, context);
-                    new HostPreflight(session.skep().context().pace()::now, listener, new PreflightReporter(session.reporter()))
+                    new HostPreflight(
+                                    session.skep().context().pace()::now,
+                                    listener,
+                                    new PreflightReporter(session.reporter()))
                             .check(plan, context);
                 }
                 : Preflight.NONE;
@@ -167,6 +175,13 @@ public final class ApplyWorkflow {
                 .filter(each -> each.stepId().endsWith("/conditions"))
                 .map(each -> "\n" + each.address() + ": " + each.error())
                 .collect(Collectors.joining());
-        return conditions + "\n" + status + " after " + elapsed + ". Steps: " + result.completed().size() + " completed, " + result.failed().size() + " failed, " + result.skipped().size() + " not started.\n" + (result.commonConvergenceOutcome().isPresent() ? "Completed steps are in the state. Fix the cause shown above, then run:\n  " : "Completed steps are in the state. To resume, run:\n  ") + session.skep().invocation() + " " + operation + (runPreflight ? "" : " -skip-preflight") + session.options().toArguments(plan.variables().keySet());
+        return conditions + "\n" + status + " after " + elapsed + ". Steps: "
+                + result.completed().size() + " completed, " + result.failed().size() + " failed, "
+                + result.skipped().size() + " not started.\n"
+                + (result.commonConvergenceOutcome().isPresent()
+                        ? "Completed steps are in the state. Fix the cause shown above, then run:\n  "
+                        : "Completed steps are in the state. To resume, run:\n  ")
+                + session.skep().invocation() + " " + operation + (runPreflight ? "" : " -skip-preflight")
+                + session.options().toArguments(plan.variables().keySet());
     }
 }

@@ -31,7 +31,8 @@ record LocalChanges(List<LocalSetup> setups) {
             return true;
         }
         if (!outputOptions.canPrompt()) {
-            throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + renderList() + "\nRun the command again with -auto-approve.");
+            throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + renderList()
+                    + "\nRun the command again with -auto-approve.");
         }
         return ConfirmationPrompt.yes(context, "\nChange this machine?").confirm("the same command with -auto-approve");
     }

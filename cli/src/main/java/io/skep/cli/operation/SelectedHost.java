@@ -25,7 +25,8 @@ public record SelectedHost(String name, ResourceState resourceState) {
                         () -> new UserError(
                                 "No state exists yet, so no hosts are known. Run `skep apply` to create or import the topology's hosts.")));
         if (hosts.isEmpty()) {
-            throw new UserError("The state has no host that accepts SSH connections. Simulated hosts do not support SSH.");
+            throw new UserError(
+                    "The state has no host that accepts SSH connections. Simulated hosts do not support SSH.");
         }
         ResourceState byName = hosts.get(argument);
         if (byName != null) {
@@ -35,7 +36,10 @@ public record SelectedHost(String name, ResourceState resourceState) {
                 .filter(each -> hasAddress(each.getValue(), argument))
                 .map(each -> new SelectedHost(each.getKey(), each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError("Host " + argument + " is not in the state." + NameSuggester.closest(argument, hosts.keySet()).map(suggestion -> " Did you mean " + suggestion + "?").orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
+                .orElseThrow(() -> new UserError("Host " + argument + " is not in the state."
+                        + NameSuggester.closest(argument, hosts.keySet())
+                                .map(suggestion -> " Did you mean " + suggestion + "?")
+                                .orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
     }
 
     private static boolean hasAddress(ResourceState host, String argument) {

@@ -15,7 +15,8 @@ public final class StateUpdate {
     /**
      * Applies a change and returns the resulting state. Nothing is written in a dry run, or if the state is unchanged.
      */
-    public static State apply(SkepCommand skep, LockOptions options, String operation, boolean dryRun, UnaryOperator<State> change)
+    public static State apply(
+            SkepCommand skep, LockOptions options, String operation, boolean dryRun, UnaryOperator<State> change)
             throws InterruptedException {
         BackendStateStore store = skep.store();
         try (StateLock _ = options.acquire(store, operation)) {

@@ -65,7 +65,8 @@ public final class SwarmOperationRunner {
         Optional<State> state =
                 session.store().load().filter(found -> !found.resources().isEmpty());
         if (state.isEmpty()) {
-            print("The state has no hosts and no swarm. Run `" + session.skep().invocation() + " apply` to create them.");
+            print("The state has no hosts and no swarm. Run `" + session.skep().invocation()
+                    + " apply` to create them.");
         }
         return state;
     }
@@ -99,21 +100,28 @@ public final class SwarmOperationRunner {
      *
      * @param adaptContext adapts the operation's context, for example to use a state other than the topology's
      */
-    public Optional<ExitCode> execute(Plan plan, UnaryOperator<OperationContext> adaptContext, String resumeCommand) throws InterruptedException {
+    public Optional<ExitCode> execute(Plan plan, UnaryOperator<OperationContext> adaptContext, String resumeCommand)
+            throws InterruptedException {
         StopSignal stop = new StopSignal();
-        InterruptHandler interruptHandler = new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
+        InterruptHandler interruptHandler =
+                new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         ApplyResult result;
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
-            result = new ApplyOperation(adaptContext.apply(session.operationContext(loaded.resolver(), interruptHandler)), stop).run(plan);
+            result = new ApplyOperation(
+                            adaptContext.apply(session.operationContext(loaded.resolver(), interruptHandler)), stop)
+                    .run(plan);
         }
         if (result.isComplete()) {
             return Optional.empty();
         }
-        ExitCode exitCode = result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
+        ExitCode exitCode =
+                result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
         if (exitCode == ExitCode.REFUSED) {
             return Optional.of(exitCode);
         }
-        print("\n" + (result.interrupted() ? "Stopped" : "Failed") + ". Steps: " + result.completed().size() + " completed, " + result.failed().size() + " failed, " + result.skipped().size() + " not started. To resume, run:\n  " + resumeCommand);
+        print("\n" + (result.interrupted() ? "Stopped" : "Failed") + ". Steps: "
+                + result.completed().size() + " completed, " + result.failed().size() + " failed, "
+                + result.skipped().size() + " not started. To resume, run:\n  " + resumeCommand);
         return Optional.of(result.interrupted() ? ExitCode.INTERRUPTED : exitCode);
     }
 

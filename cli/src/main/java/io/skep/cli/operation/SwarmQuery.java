@@ -30,12 +30,16 @@ public final class SwarmQuery {
             Optional<State> state =
                     session.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {
-                throw new UserError("The state has no hosts and no swarm. Run `" + session.skep().invocation() + " apply` to create them.");
+                throw new UserError("The state has no hosts and no swarm. Run `"
+                        + session.skep().invocation() + " apply` to create them.");
             }
             try {
                 return query.run(
                         session,
-                        HostAccess.of(session.operationContext(loaded.resolver(), session.reporter().display()), state.get()));
+                        HostAccess.of(
+                                session.operationContext(
+                                        loaded.resolver(), session.reporter().display()),
+                                state.get()));
             } catch (RemoteException e) {
                 throw new UserError(toSentence(String.valueOf(e.getMessage())), e);
             }

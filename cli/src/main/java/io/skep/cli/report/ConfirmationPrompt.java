@@ -39,8 +39,8 @@ public record ConfirmationPrompt(CommandContext context, String text, String exp
             String answer = new BufferedReader(new InputStreamReader(context.in(), StandardCharsets.UTF_8)).readLine();
             context.out().println();
             if (answer == null) {
-                throw new UserError(
-                        "Cannot ask for confirmation because no input is available. Nothing was changed. " + "Run the command in a terminal, or run: " + nonInteractiveCommand);
+                throw new UserError("Cannot ask for confirmation because no input is available. Nothing was changed. "
+                        + "Run the command in a terminal, or run: " + nonInteractiveCommand);
             }
             return answer.strip().equals(expectedAnswer);
         } catch (IOException e) {

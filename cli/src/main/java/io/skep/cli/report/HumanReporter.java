@@ -37,7 +37,7 @@ public final class HumanReporter implements Reporter {
         this.detail = detail;
         this.compactWarnings = compactWarnings;
         this.style = terminal.style();
-        this.display = ProgressDisplay.of(terminal,context.out(), context.pace()::now);
+        this.display = ProgressDisplay.of(terminal, context.out(), context.pace()::now);
         this.ticker = Ticker.start(display, terminal.tickInterval());
         this.err = context.err();
     }
@@ -86,7 +86,8 @@ public final class HumanReporter implements Reporter {
     @Override
     public void applyCompleted(PlanSummary summary, String operation, String elapsed) {
         String label = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
-        display.print(style.bold(style.green(label + " complete!")) + " Resources: " + summary.appliedText() + ". Took " + elapsed + ".");
+        display.print(style.bold(style.green(label + " complete!")) + " Resources: " + summary.appliedText() + ". Took "
+                + elapsed + ".");
     }
 
     @Override

@@ -19,7 +19,8 @@ public record PreflightReporter(Reporter reporter) implements HostPreflight.Repo
 
     @Override
     public void report(List<Finding> findings) {
-        reporter.diagnostics(findings.stream().map(PreflightReporter::toDiagnostic).toList(), Sources.NONE);
+        reporter.diagnostics(
+                findings.stream().map(PreflightReporter::toDiagnostic).toList(), Sources.NONE);
     }
 
     private static Diagnostic toDiagnostic(Finding finding) {

@@ -28,7 +28,8 @@ public final class Signals implements AutoCloseable {
                 case "hashCode" -> System.identityHashCode(self);
                 default -> "skep's";
             };
-            Object proxy = Proxy.newProxyInstance(Signals.class.getClassLoader(), new Class<?>[] {handlerType}, invocationHandler);
+            Object proxy = Proxy.newProxyInstance(
+                    Signals.class.getClassLoader(), new Class<?>[] {handlerType}, invocationHandler);
             for (String name : new String[] {"INT", "TERM"}) {
                 signals.previousHandlers.put(name, setHandler(name, handlerType, proxy));
             }
@@ -50,7 +51,8 @@ public final class Signals implements AutoCloseable {
         }
     }
 
-    private static Object setHandler(String name, Class<?> handlerType, Object newHandler) throws ReflectiveOperationException {
+    private static Object setHandler(String name, Class<?> handlerType, Object newHandler)
+            throws ReflectiveOperationException {
         Class<?> signalType = Class.forName("sun.misc.Signal");
         Object instance = signalType.getConstructor(String.class).newInstance(name);
         return signalType.getMethod("handle", signalType, handlerType).invoke(null, instance, newHandler);

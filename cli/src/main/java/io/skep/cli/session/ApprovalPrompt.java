@@ -31,7 +31,9 @@ public final class ApprovalPrompt {
         }
         String question = operation.equals("destroy")
                 ? "Destroy all of these resources"
-                : plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY ? "Update the state to reflect these changes" : "Perform these actions";
+                : plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
+                        ? "Update the state to reflect these changes"
+                        : "Perform these actions";
         session.reporter().display().print("\n" + question + "? Type \"yes\" to confirm.");
         context.out().print("  Answer: ");
         context.out().flush();
@@ -49,7 +51,9 @@ public final class ApprovalPrompt {
     }
 
     private static UserError noInputError(CommandSession session, String operation, Plan plan) {
-        return new UserError(
-                "The plan needs approval, but no input is available. Nothing was changed." + " Run the command in a terminal, or add -auto-approve: " + session.skep().invocation() + " " + operation + " -auto-approve" + session.options().toArguments(plan.variables().keySet()));
+        return new UserError("The plan needs approval, but no input is available. Nothing was changed."
+                + " Run the command in a terminal, or add -auto-approve: "
+                + session.skep().invocation() + " " + operation + " -auto-approve"
+                + session.options().toArguments(plan.variables().keySet()));
     }
 }

@@ -24,15 +24,20 @@ public final class CapacityErrors {
     private CapacityErrors() {}
 
     public static List<Diagnostic> of(Plan plan, ApplyResult result) {
-        long plannedHosts = plan.changes().stream().filter(CapacityErrors::createsHost).count();
+        long plannedHosts =
+                plan.changes().stream().filter(CapacityErrors::createsHost).count();
         Map<List<String>, List<Failure>> byShortage = new LinkedHashMap<>();
         for (Failure failure : result.failed()) {
             failure.shortage()
-                    .ifPresent(shortage -> byShortage.computeIfAbsent(
-                                    List.of(shortage.machineType(), shortage.location(), shortage.errorCode()), _ -> new ArrayList<>())
+                    .ifPresent(shortage -> byShortage
+                            .computeIfAbsent(
+                                    List.of(shortage.machineType(), shortage.location(), shortage.errorCode()),
+                                    _ -> new ArrayList<>())
                             .add(failure));
         }
-        return byShortage.values().stream().map(failures -> toDiagnostic(failures, plannedHosts)).toList();
+        return byShortage.values().stream()
+                .map(failures -> toDiagnostic(failures, plannedHosts))
+                .toList();
     }
 
     private static boolean createsHost(Change change) {
@@ -42,7 +47,8 @@ public final class CapacityErrors {
 
     private static Diagnostic toDiagnostic(List<Failure> failures, long plannedHosts) {
         CapacityShortage shortage = failures.getFirst().shortage().orElseThrow();
-        String summary = failures.size() + " of " + plannedHosts + (plannedHosts == 1 ? " host" : " hosts") + " could not be created";
+        String summary = failures.size() + " of " + plannedHosts + (plannedHosts == 1 ? " host" : " hosts")
+                + " could not be created";
         String listed = String.join(
                 ", ",
                 failures.stream()
@@ -53,10 +59,12 @@ public final class CapacityErrors {
                         .toList());
         int omitted = failures.size() - MAX_LISTED_HOSTS;
         String hosts = omitted > 0 ? listed + " and " + omitted + " more" : listed;
-        String providerMessage = shortage.message().isEmpty() ? "" : " The cloud provider reported: " + shortage.message();
+        String providerMessage =
+                shortage.message().isEmpty() ? "" : " The cloud provider reported: " + shortage.message();
         return Diagnostic.error(
                         summary,
-                        "No " + shortage.machineType() + " capacity is available in " + shortage.location() + " (" + shortage.errorCode() + ") for " + hosts + "." + providerMessage)
+                        "No " + shortage.machineType() + " capacity is available in " + shortage.location() + " ("
+                                + shortage.errorCode() + ") for " + hosts + "." + providerMessage)
                 .withHint(shortage.advice());
     }
 }

@@ -70,8 +70,9 @@ public final class CommandSession implements AutoCloseable {
         this.options = options;
         this.reporter = reporter;
         this.components = skep.context().components().get();
-        this.connections =
-                components.connectionFactory().apply(skep.dataDirectory(), skep.context().pace());
+        this.connections = components
+                .connectionFactory()
+                .apply(skep.dataDirectory(), skep.context().pace());
         this.checkout = new Checkout(skep);
         this.rules = new RejectionTracker(components.rules());
     }
@@ -80,7 +81,8 @@ public final class CommandSession implements AutoCloseable {
      * Runs an action in a new session and returns its exit code. The reporter matches the output options and is
      * notified if the action fails.
      */
-    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, Action action) throws Exception {
+    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, Action action)
+            throws Exception {
         CommandContext context = skep.context();
         try (Reporter reporter = outputOptions.json()
                         ? new JsonReporter(context)
@@ -186,8 +188,8 @@ public final class CommandSession implements AutoCloseable {
 
     /** Returns the backend and the encryption keys of the state. */
     public BackendConfig backend() {
-        BackendConfig config =
-                backend.orElseGet(() -> BackendConfig.current(skep, options.variables().inputs(skep.directory())));
+        BackendConfig config = backend.orElseGet(
+                () -> BackendConfig.current(skep, options.variables().inputs(skep.directory())));
         backend = Optional.of(config);
         return config;
     }
@@ -196,8 +198,9 @@ public final class CommandSession implements AutoCloseable {
     public Plan loadSavedPlan(Path planFile) {
         Plan plan = PlanFile.read(
                 skep.directory().resolve(planFile), types(), backend().encryption());
-        backend = Optional.of(BackendConfig.forPlan(skep, plan, options.variables().inputs(skep.directory()))
-                .reusingKeys(backend().encryption()));
+        backend = Optional.of(
+                BackendConfig.forPlan(skep, plan, options.variables().inputs(skep.directory()))
+                        .reusingKeys(backend().encryption()));
         checkout.usePathsFrom(plan);
         return plan;
     }
@@ -208,7 +211,11 @@ public final class CommandSession implements AutoCloseable {
      */
     public ValueResolver resolverFor(Plan plan) {
         return LoadedTopology.resolver(
-                plan, skep, components, options.variables(), problems -> reporter.diagnostics(problems, TopologySources.of(plan)));
+                plan,
+                skep,
+                components,
+                options.variables(),
+                problems -> reporter.diagnostics(problems, TopologySources.of(plan)));
     }
 
     /**
@@ -260,7 +267,8 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /** Creates a plan with the given options. If there are errors, reports them and returns empty. */
-    public Optional<Plan> plan(Topology topology, LoadedTopology loaded, PlanOptions planOptions) throws InterruptedException {
+    public Optional<Plan> plan(Topology topology, LoadedTopology loaded, PlanOptions planOptions)
+            throws InterruptedException {
         OperationContext operationContext = operationContext(loaded.resolver(), reporter.display());
         PlanResult result = new PlanOperation(operationContext).run(topology, planOptions);
         priorOutputs = result.priorOutputs();

@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code plan}, {@code apply} and {@code destroy} share. */
 public final class PlanningOptions {
-    public static final String PRICES_DESCRIPTION = "Estimate the monthly cost of the hosts from the prices in this file.";
+    public static final String PRICES_DESCRIPTION =
+            "Estimate the monthly cost of the hosts from the prices in this file.";
 
     private static final Pattern SHELL_SAFE = Pattern.compile("[\\w@%+=:,./-]+");
 

@@ -46,7 +46,8 @@ public final class RoutingConnections implements HostConnections {
     private synchronized SimulatedFleet fleet() {
         SimulatedFleet current = fleet;
         if (current == null) {
-            SimulationFile simulationFile = new SimulationFile(dataDirectory.resolve("simulated").resolve("world"));
+            SimulationFile simulationFile =
+                    new SimulationFile(dataDirectory.resolve("simulated").resolve("world"));
             file = simulationFile;
             current = SimulatedFleet.load(dataDirectory, simulationFile, pace);
             fleet = current;
@@ -65,18 +66,24 @@ public final class RoutingConnections implements HostConnections {
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.isSimulated(outputs) ? fleet().look(host, outputs) : delegate().look(host, outputs);
+        return SimulatedEndpoint.isSimulated(outputs)
+                ? fleet().look(host, outputs)
+                : delegate().look(host, outputs);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.isSimulated(outputs) ? fleet().connect(host, outputs) : delegate().connect(host, outputs);
+        return SimulatedEndpoint.isSimulated(outputs)
+                ? fleet().connect(host, outputs)
+                : delegate().connect(host, outputs);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
             throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.isSimulated(outputs) ? fleet().connect(host, outputs) : delegate().connect(host, outputs, waiting);
+        return SimulatedEndpoint.isSimulated(outputs)
+                ? fleet().connect(host, outputs)
+                : delegate().connect(host, outputs, waiting);
     }
 
     @Override

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
  */
 final class SimulatedConnection implements Connection {
 
-    private static final CommandResult DISK_FULL_RESULT = new CommandResult(1, "E: Write error - write (28: No space left on device)\n", "");
+    private static final CommandResult DISK_FULL_RESULT =
+            new CommandResult(1, "E: Write error - write (28: No space left on device)\n", "");
 
     private final SimulatedFleet fleet;
     private final int machineNumber;
@@ -65,8 +66,8 @@ final class SimulatedConnection implements Connection {
                 "run " + command,
                 host -> runBuiltin(command)
                         .or(() -> host.computer().respond(command))
-                        .orElseGet(() ->
-                                new CommandResult(127, "", "sh: 1: " + command.line().split(" ", 2)[0] + ": not found\n")));
+                        .orElseGet(() -> new CommandResult(
+                                127, "", "sh: 1: " + command.line().split(" ", 2)[0] + ": not found\n")));
         output.stdout().lines().forEach(out);
         output.stderr().lines().forEach(err);
         return output.exitCode();
@@ -114,7 +115,8 @@ final class SimulatedConnection implements Connection {
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.clock(host)))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
-                        "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: " + command));
+                        "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: "
+                                + command));
     }
 
     @Override

@@ -60,7 +60,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     private final Map<Integer, HostFaults> faults = new ConcurrentHashMap<>();
     private final int runNumber;
 
-    private SimulatedFleet(Path dataDirectory, SortedMap<String, String> stored, SimulationStore store, Pace pace, Fate fate) {
+    private SimulatedFleet(
+            Path dataDirectory, SortedMap<String, String> stored, SimulationStore store, Pace pace, Fate fate) {
         this.dataDirectory = dataDirectory;
         this.store = store;
         this.pace = pace;
@@ -69,11 +70,12 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         this.swarms = new FakeSwarms(stored, store);
         this.machines = new SimulatedMachines(stored, store, pace::now, fate, this::onMachineDestroyed);
         for (SimulatedMachine machine : machines.all()) {
-            Optional.ofNullable(stored.get(COMPUTER_KEY_PREFIX + machine.number())).ifPresent(text -> {
-                SimulatedHost host = host(machine);
-                host.computer().restore(text);
-                host.updateHeartbeat();
-            });
+            Optional.ofNullable(stored.get(COMPUTER_KEY_PREFIX + machine.number()))
+                    .ifPresent(text -> {
+                        SimulatedHost host = host(machine);
+                        host.computer().restore(text);
+                        host.updateHeartbeat();
+                    });
         }
     }
 
@@ -287,8 +289,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Returns the fault injector for a host: its own if it has faults configured, otherwise the fleet's. */
     Fate fate(int number) {
-        Optional<SimulatedMachine> faultyMachine =
-                machines.findByNumber(number).filter(machine -> !machine.faults().isEmpty());
+        Optional<SimulatedMachine> faultyMachine = machines.findByNumber(number)
+                .filter(machine -> !machine.faults().isEmpty());
         if (faultyMachine.isPresent() && faults.isEmpty()) {
             // Store the run number so that the next process gets a different sequence of faults.
             store.put(RUN_NUMBER_KEY, () -> Integer.toString(runNumber));
@@ -298,7 +300,10 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                 : faults.computeIfAbsent(
                         number,
                         _ -> new HostFaults(
-                                faultyMachine.get().faults(), faultyMachine.get().tag().name() + runNumber, this, pace));
+                                faultyMachine.get().faults(),
+                                faultyMachine.get().tag().name() + runNumber,
+                                this,
+                                pace));
     }
 
     /**
@@ -332,7 +337,9 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         SimulatedEndpoint.authenticate(
                 name,
                 outputs,
-                machines.findByNumber(number).map(SimulatedMachine::authorizedKey).orElse(""));
+                machines.findByNumber(number)
+                        .map(SimulatedMachine::authorizedKey)
+                        .orElse(""));
         return new SimulatedConnection(this, number, name);
     }
 

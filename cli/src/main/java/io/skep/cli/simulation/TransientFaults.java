@@ -55,7 +55,7 @@ public final class TransientFaults implements Fate {
     }
 
     private Optional<HostFaults> faultsFor(String host) {
-        return active.map(
-                current -> faultsByHost.computeIfAbsent(host, _ -> new HostFaults(current.rates(), host, current.fleet(), pace)));
+        return active.map(current ->
+                faultsByHost.computeIfAbsent(host, _ -> new HostFaults(current.rates(), host, current.fleet(), pace)));
     }
 }

@@ -2,11 +2,9 @@ package io.skep.cli.terminal;
 
 import java.io.Console;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,13 +29,14 @@ public record Terminal(boolean interactiveOutput, boolean interactiveInput, Ansi
      * Derives the capabilities from the environment. NO_COLOR and -no-color disable colors. TERM=dumb and CI also
      * disable redrawing.
      */
-    static Terminal fromEnvironment(Map<String, String> environment, boolean inputIsTerminal, boolean outputIsTerminal, boolean noColor) {
+    static Terminal fromEnvironment(
+            Map<String, String> environment, boolean inputIsTerminal, boolean outputIsTerminal, boolean noColor) {
         boolean dumb = environment.getOrDefault("TERM", "dumb").equals("dumb");
-        boolean interactive = outputIsTerminal && !dumb && environment.getOrDefault("CI", "").isEmpty();
+        boolean interactive =
+                outputIsTerminal && !dumb && environment.getOrDefault("CI", "").isEmpty();
         boolean plain = noColor || !environment.getOrDefault("NO_COLOR", "").isEmpty();
         return new Terminal(interactive, inputIsTerminal, interactive && !plain ? AnsiStyle.COLORED : AnsiStyle.PLAIN);
     }
-
 
     /** Returns how often the progress display should be updated. */
     public Duration tickInterval() {

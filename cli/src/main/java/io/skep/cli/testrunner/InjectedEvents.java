@@ -69,7 +69,10 @@ final class InjectedEvents {
                     .filter(host -> sandbox.resolveHostName(host).isEmpty())
                     .forEach(host -> problems.error(
                             "No such host",
-                            "Host " + host + " does not exist in the simulation before this run. " + (sandbox.hostNames().isEmpty() ? "No hosts exist yet." : "Existing hosts: " + String.join(", ", sandbox.hostNames()) + "."),
+                            "Host " + host + " does not exist in the simulation before this run. "
+                                    + (sandbox.hostNames().isEmpty()
+                                            ? "No hosts exist yet."
+                                            : "Existing hosts: " + String.join(", ", sandbox.hostNames()) + "."),
                             rangeOf(event)));
         }
         if (!problems.hasErrors()) {
@@ -91,8 +94,9 @@ final class InjectedEvents {
         Values.textsOf(events, "reboot").forEach(sandbox::reboot);
         Values.textsOf(events, "cut").forEach(sandbox::disconnect);
         Values.textsOf(events, "fill_disk").forEach(sandbox::fillDisk);
-        Optional<Duration> timeToAdvance =
-                Values.textOf(events, "pass").flatMap(DurationSyntax::nanoseconds).map(Duration::ofNanos);
+        Optional<Duration> timeToAdvance = Values.textOf(events, "pass")
+                .flatMap(DurationSyntax::nanoseconds)
+                .map(Duration::ofNanos);
         if (timeToAdvance.isPresent()) {
             sandbox.advanceClock(timeToAdvance.get());
         }

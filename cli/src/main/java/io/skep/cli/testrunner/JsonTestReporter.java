@@ -34,8 +34,8 @@ public final class JsonTestReporter implements TestReporter {
     @Override
     public void started(Collection<TestFile> files) {
         JsonWriter.Fields runsByFile = JsonWriter.object();
-        files.forEach(file ->
-                runsByFile.with(file.name(), file.runs().stream().map(TestRun::name).toList()));
+        files.forEach(file -> runsByFile.with(
+                file.name(), file.runs().stream().map(TestRun::name).toList()));
         int runs = files.stream().mapToInt(file -> file.runs().size()).sum();
         output.printMessage(
                 "Found " + files.size() + " test files and " + runs + " runs",
@@ -61,7 +61,8 @@ public final class JsonTestReporter implements TestReporter {
     @Override
     public void finished(TestFile file, TestRunResult result) {
         printRunStatus(file, result.run(), "complete", Optional.of(result.status()));
-        JsonWriter.Fields location = locationFields(file).with("@testrun", result.run().name());
+        JsonWriter.Fields location =
+                locationFields(file).with("@testrun", result.run().name());
         if (verbose && result.state().isPresent()) {
             location.with("test_state", result.state().map(JSON::stateDocument).orElseThrow());
             output.printMessage("State after " + result.run().name(), "test_state", location);
@@ -129,8 +130,10 @@ public final class JsonTestReporter implements TestReporter {
     }
 
     private void printRunStatus(TestFile file, TestRun run, String progress, Optional<TestStatus> status) {
-        JsonWriter.Fields fields =
-                JsonWriter.object().with("path", file.name()).with("run", run.name()).with("progress", progress);
+        JsonWriter.Fields fields = JsonWriter.object()
+                .with("path", file.name())
+                .with("run", run.name())
+                .with("progress", progress);
         status.ifPresent(each -> fields.with("status", each.label()));
         output.printMessage(
                 "  \"" + run.name() + "\"... " + status.map(TestStatus::label).orElse(progress),

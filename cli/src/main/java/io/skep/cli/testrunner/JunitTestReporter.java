@@ -120,7 +120,8 @@ public final class JunitTestReporter implements TestReporter {
         }
     }
 
-    private static void writeFailure(XMLStreamWriter xml, String element, TestRunResult result) throws XMLStreamException {
+    private static void writeFailure(XMLStreamWriter xml, String element, TestRunResult result)
+            throws XMLStreamException {
         xml.writeStartElement(element);
         xml.writeAttribute(
                 "message",

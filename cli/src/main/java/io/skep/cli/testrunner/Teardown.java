@@ -45,12 +45,13 @@ final class Teardown {
         List<Diagnostic> problems = new ArrayList<>();
         OperationContext context = sandbox.operationContext(loaded.resolver());
         try {
-            PlanResult planResult =
-                    new PlanOperation(context).run(withoutPreventDestroy(loaded.topology().get()), PlanOptions.DESTROY);
+            PlanResult planResult = new PlanOperation(context)
+                    .run(withoutPreventDestroy(loaded.topology().get()), PlanOptions.DESTROY);
             if (planResult.plan().isPresent()) {
-                ApplyResult applyResult =
-                        new ApplyOperation(context, new StopSignal()).run(planResult.plan().get());
-                applyResult.failed()
+                ApplyResult applyResult = new ApplyOperation(context, new StopSignal())
+                        .run(planResult.plan().get());
+                applyResult
+                        .failed()
                         .forEach(each -> problems.add(Diagnostic.error(
                                 "Destroy failed", each.address() + ": " + each.title() + ": " + each.error())));
             } else {

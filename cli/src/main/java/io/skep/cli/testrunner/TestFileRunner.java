@@ -28,7 +28,12 @@ final class TestFileRunner {
     private Optional<LoadedTopology> lastTopology = Optional.empty();
     private TestTotals totals = TestTotals.NONE;
 
-    TestFileRunner(SkepCommand skep, List<VariableInput> cliVariables, TestReporter reporter, TestFile file, TestSandbox sandbox) {
+    TestFileRunner(
+            SkepCommand skep,
+            List<VariableInput> cliVariables,
+            TestReporter reporter,
+            TestFile file,
+            TestSandbox sandbox) {
         this.skep = skep;
         this.cliVariables = cliVariables;
         this.reporter = reporter;
@@ -56,7 +61,9 @@ final class TestFileRunner {
         TestRunResult result = executor.execute(file, cliVariables);
         sandbox.clearFaults();
         runOutputs.put(run.name(), new Entries(result.outputs()));
-        if (executor.loadedTopology().filter(each -> each.topology().isPresent()).isPresent()) {
+        if (executor.loadedTopology()
+                .filter(each -> each.topology().isPresent())
+                .isPresent()) {
             lastTopology = executor.loadedTopology();
         }
         return result;

@@ -65,7 +65,8 @@ final class TestRunExecutor {
         this.sandbox = sandbox;
         this.run = run;
         this.runOutputs = runOutputs;
-        this.evaluation = new RunEvaluation(run.expectedFailures(), sandbox.components().blocks());
+        this.evaluation =
+                new RunEvaluation(run.expectedFailures(), sandbox.components().blocks());
     }
 
     /** Returns the topology to use for teardown, or empty if the run ended before loading it. */
@@ -119,7 +120,8 @@ final class TestRunExecutor {
             failIfApplyWasSkipped("variable validation");
             return Optional.empty();
         }
-        new TestReferenceValidator(topology.get(), loaded.reader(), loaded.policies()).validateExpectations(run.expectedFailures(), evaluation);
+        new TestReferenceValidator(topology.get(), loaded.reader(), loaded.policies())
+                .validateExpectations(run.expectedFailures(), evaluation);
         injectEvents(topology.get(), loaded, expressions.get());
         if (!evaluation.canContinue()) {
             return Optional.empty();
@@ -159,13 +161,15 @@ final class TestRunExecutor {
         if (run.applies() && evaluation.canContinue()) {
             evaluation.fail(Diagnostic.error(
                             "Expected failure before apply",
-                            evaluation.describeMetExpectations() + " failed as expected during " + phase + ", so nothing was applied.",
+                            evaluation.describeMetExpectations() + " failed as expected during " + phase
+                                    + ", so nothing was applied.",
                             run.range())
                     .withHint("Set command = plan in this run."));
         }
     }
 
-    private void injectEvents(Topology desired, LoadedTopology loaded, ExpressionSession expressions) throws InterruptedException {
+    private void injectEvents(Topology desired, LoadedTopology loaded, ExpressionSession expressions)
+            throws InterruptedException {
         if (run.worldBlock().isPresent()) {
             Diagnostics problems = new Diagnostics();
             ExpressionSession session = TestSnapshot.fromState(desired, loaded.resolver(), sandbox.state())
@@ -175,7 +179,8 @@ final class TestRunExecutor {
         }
     }
 
-    private Optional<Plan> createPlan(OperationContext context, Topology desired, LoadedTopology loaded) throws InterruptedException {
+    private Optional<Plan> createPlan(OperationContext context, Topology desired, LoadedTopology loaded)
+            throws InterruptedException {
         PlanResult planResult = new PlanOperation(context).run(desired, run.options());
         List<Diagnostic> checkFailures = planResult.plan().stream()
                 .flatMap(createdPlan -> createdPlan.metadata().checks().stream())
@@ -191,8 +196,8 @@ final class TestRunExecutor {
                 evaluation.report(problem);
             }
         }
-        boolean passed =
-                planResult.plan().isEmpty() || satisfiesPolicies(planResult.plan().get(), loaded.policies());
+        boolean passed = planResult.plan().isEmpty()
+                || satisfiesPolicies(planResult.plan().get(), loaded.policies());
         return planResult.plan().filter(_ -> passed);
     }
 
@@ -200,7 +205,8 @@ final class TestRunExecutor {
         if (policies.isEmpty()) {
             return true;
         }
-        Value planValue = JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()));
+        Value planValue =
+                JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()));
         boolean passed = true;
         for (Policy policy : policies) {
             List<Diagnostic> violations = policy.check(planValue);
@@ -222,7 +228,8 @@ final class TestRunExecutor {
         }
     }
 
-    private TestSnapshot evaluateAssertions(Topology desired, LoadedTopology loaded, ExpressionSession expressions, Plan createdPlan) {
+    private TestSnapshot evaluateAssertions(
+            Topology desired, LoadedTopology loaded, ExpressionSession expressions, Plan createdPlan) {
         TestSnapshot snapshot = run.applies()
                 ? TestSnapshot.fromState(desired, loaded.resolver(), sandbox.state())
                 : TestSnapshot.fromPlan(desired, loaded.resolver(), sandbox.state(), createdPlan);
@@ -236,7 +243,9 @@ final class TestRunExecutor {
         }
         if (evaluation.canContinue()) {
             AssertionCheck assertions = new AssertionCheck(
-                    snapshot.expressions(expressions, runOutputs, sandbox.hostNames(), plan), evaluation, run.applies());
+                    snapshot.expressions(expressions, runOutputs, sandbox.hostNames(), plan),
+                    evaluation,
+                    run.applies());
             run.assertions().forEach(assertions::check);
         }
         return snapshot;

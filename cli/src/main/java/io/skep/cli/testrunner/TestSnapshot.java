@@ -74,13 +74,16 @@ final class TestSnapshot {
     List<Check> checks() {
         return topology.directives().checks().stream()
                 .map(check -> new Check(
-                        check.name(), check.asserts().stream().map(this::resolve).toList()))
+                        check.name(),
+                        check.asserts().stream().map(this::resolve).toList()))
                 .toList();
     }
 
     private Condition resolve(Condition condition) {
         return new Condition(
-                deferred.resolveKnown(condition.value()), deferred.resolveKnown(condition.message()), condition.location());
+                deferred.resolveKnown(condition.value()),
+                deferred.resolveKnown(condition.message()),
+                condition.location());
     }
 
     /**
@@ -88,13 +91,15 @@ final class TestSnapshot {
      *
      * @param runOutputs the outputs of earlier runs, by run name
      */
-    ExpressionSession expressions(ExpressionSession topologySession, Entries runOutputs, List<String> hosts, Optional<Plan> plan) {
+    ExpressionSession expressions(
+            ExpressionSession topologySession, Entries runOutputs, List<String> hosts, Optional<Plan> plan) {
         TreeMap<String, Value> extraScope = new TreeMap<>();
         extraScope.put("output", new Entries(outputs()));
         extraScope.put("run", runOutputs);
         extraScope.put("world", Entries.NONE.with("hosts", Values.texts(hosts)));
-        plan.ifPresent(createdPlan ->
-                extraScope.put("plan", JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()))));
+        plan.ifPresent(createdPlan -> extraScope.put(
+                "plan",
+                JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()))));
         return topologySession.withKnownValues(deferred::resolveKnown, extraScope);
     }
 }

@@ -92,7 +92,9 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
             for (ControlStatus status : ControlStatus.values()) {
                 host.with(jsonName(status), audit.count(status));
             }
-            host.with("items", visibleLines(audit).stream().map(AuditView::lineJson).toList());
+            host.with(
+                    "items",
+                    visibleLines(audit).stream().map(AuditView::lineJson).toList());
         });
         return host.withIf(result.audit().isEmpty(), "why", result.reason());
     }

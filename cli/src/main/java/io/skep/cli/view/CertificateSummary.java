@@ -29,7 +29,9 @@ record CertificateSummary(RefreshResult refresh) {
 
     /** Returns the date on which an engine's certificate expires, or an empty string if it has none. */
     String expiryDate(Address engine) {
-        return expiry(refresh.context().outputs(engine)).map(CertificateSummary::toDate).orElse("");
+        return expiry(refresh.context().outputs(engine))
+                .map(CertificateSummary::toDate)
+                .orElse("");
     }
 
     /** Returns the line that describes the certificate authority, or an empty string if there is none. */
@@ -65,15 +67,19 @@ record CertificateSummary(RefreshResult refresh) {
         return Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CERTIFICATE);
     }
 
-    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */ private static String describe(Address address, String status) {
+    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */
+    private static String describe(Address address, String status) {
         String subject = switch (address.kind()) {
             case "engine" -> "The certificate of the engine on " + address.label();
             case "client" -> "The certificate of client " + address.name();
             default -> "The certificate authority";
         };
         boolean startsWithVerb = status.matches("(ends|expired|lacks|trusts) .*");
-        String predicate =
-                address.kind().equals("tls") && !startsWithVerb ? ": " + status : startsWithVerb ? " " + status.replaceFirst("^ends ", "expires ").replaceFirst("^lacks ", "is missing ") : " is " + status;
+        String predicate = address.kind().equals("tls") && !startsWithVerb
+                ? ": " + status
+                : startsWithVerb
+                        ? " " + status.replaceFirst("^ends ", "expires ").replaceFirst("^lacks ", "is missing ")
+                        : " is " + status;
         return subject + predicate + ". Run `skep apply` to fix it.";
     }
 

@@ -59,12 +59,18 @@ public record DoctorView(
 
     /** Returns the connectivity matrix of a port, with a row for each source and a column for each destination. */
     private Optional<String> matrix(SwarmPort port) {
-        List<PortProbeResult> portProbes = probes.stream().filter(probe -> probe.port().equals(port)).toList();
+        List<PortProbeResult> portProbes =
+                probes.stream().filter(probe -> probe.port().equals(port)).toList();
         if (portProbes.isEmpty()) {
             return Optional.empty();
         }
-        List<String> destinations = portProbes.stream().map(PortProbeResult::to).distinct().sorted().toList();
-        List<String> sources = portProbes.stream().map(PortProbeResult::from).distinct().sorted().toList();
+        List<String> destinations =
+                portProbes.stream().map(PortProbeResult::to).distinct().sorted().toList();
+        List<String> sources = portProbes.stream()
+                .map(PortProbeResult::from)
+                .distinct()
+                .sorted()
+                .toList();
         String[] header = new String[destinations.size() + 1];
         header[0] = port.toString();
         for (int column = 0; column < destinations.size(); column++) {
@@ -77,7 +83,8 @@ public record DoctorView(
             for (int column = 0; column < destinations.size(); column++) {
                 String target = destinations.get(column);
                 row[column + 1] = portProbes.stream()
-                        .filter(probe -> probe.from().equals(source) && probe.to().equals(target))
+                        .filter(probe ->
+                                probe.from().equals(source) && probe.to().equals(target))
                         .findFirst()
                         .map(probe -> label(probe.state()))
                         .orElse("");
@@ -103,7 +110,9 @@ public record DoctorView(
     public String json() {
         return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
-                .with("hosts", hosts.entrySet().stream().map(DoctorView::hostJson).toList())
+                .with(
+                        "hosts",
+                        hosts.entrySet().stream().map(DoctorView::hostJson).toList())
                 .with("legacy_swarm", legacy.stream().map(LegacySwarmJson::of).toList())
                 .with(
                         "ports",

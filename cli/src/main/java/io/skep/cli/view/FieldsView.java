@@ -50,8 +50,9 @@ public record FieldsView(String path, String programName) {
 
     /** Returns the list of labels that a block accepts. */
     public String renderLabels(Nested block) {
-        return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nFor details, run: " + programName
-                + " explain " + path + "." + block.labelled().names().getFirst();
+        return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nFor details, run: "
+                + programName + " explain " + path + "."
+                + block.labelled().names().getFirst();
     }
 
     private static String description(FieldDescription field) {

@@ -30,7 +30,8 @@ final class LegacySwarmJson {
     }
 
     private static Map<String, @Nullable Object> pool(LegacyInfo info) {
-        JsonWriter.Fields fields = JsonWriter.object().with("answers", info.error().isEmpty());
+        JsonWriter.Fields fields =
+                JsonWriter.object().with("answers", info.error().isEmpty());
         if (!info.error().isEmpty()) {
             return fields.with("why", info.error()).map();
         }

@@ -44,7 +44,9 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
     }
 
     private static String renderPool(LegacyStatus manager, LegacyInfo info) {
-        String heading = "\nThe manager on " + manager.host().label() + " reports: " + info.role() + ", strategy " + info.strategy() + ", " + info.engines().size() + (info.engines().size() == 1 ? " engine\n" : " engines\n");
+        String heading = "\nThe manager on " + manager.host().label() + " reports: " + info.role() + ", strategy "
+                + info.strategy() + ", " + info.engines().size()
+                + (info.engines().size() == 1 ? " engine\n" : " engines\n");
         Table engines = new Table("ENGINE", "ADDRESS", "STATUS");
         info.engines().forEach(each -> engines.addRow(each.name(), each.address(), each.status()));
         return heading + (engines.isEmpty() ? "" : engines.render());
@@ -61,8 +63,8 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
                 each.info()
                         .map(LegacyInfo::error)
                         .filter(error -> !error.isEmpty())
-                        .ifPresent(error ->
-                                problems.add("Legacy swarm manager " + name + " is not responding: " + error));
+                        .ifPresent(
+                                error -> problems.add("Legacy swarm manager " + name + " is not responding: " + error));
             }
         }
         return problems;

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  *     orphans
  */
 public record OrphansView(
-        String topology, List<TaggedHosts.Host> orphans, TaggedHosts tagged, SortedMap<String, String> unreadableWorkspaces) {
+        String topology,
+        List<TaggedHosts.Host> orphans,
+        TaggedHosts tagged,
+        SortedMap<String, String> unreadableWorkspaces) {
     private static final String FORMAT_VERSION = "1.0";
 
     /** Returns one line for each driver or workspace that could not be checked, or an empty string if there is none. */

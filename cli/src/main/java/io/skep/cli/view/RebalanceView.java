@@ -12,9 +12,7 @@ public record RebalanceView(RebalanceOperation operation) {
     /** Returns the text, without a trailing newline. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        operation
-                .notes()
-                .forEach(note -> text.append("Note: ").append(note).append(".\n"));
+        operation.notes().forEach(note -> text.append("Note: ").append(note).append(".\n"));
         if (operation.uneven().isEmpty()) {
             return text.append("No changes. Tasks are evenly distributed across the eligible nodes.")
                     .toString();

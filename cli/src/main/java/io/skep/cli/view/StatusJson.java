@@ -83,8 +83,10 @@ public final class StatusJson {
                         .withIf(certificateExpiry.isPresent(), "certificate_ends", certificateExpiry.orElse(""));
             }
             case Observed.Absent _ -> fields.with("state", "gone");
-            case Observed.Foreign(String reason) -> fields.with("state", "foreign").with("why", reason);
-            case Observed.Unreachable(String reason) -> fields.with("state", "silent").with("why", reason);
+            case Observed.Foreign(String reason) ->
+                fields.with("state", "foreign").with("why", reason);
+            case Observed.Unreachable(String reason) ->
+                fields.with("state", "silent").with("why", reason);
         }
         return fields.map();
     }

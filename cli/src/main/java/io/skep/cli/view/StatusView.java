@@ -89,7 +89,8 @@ public final class StatusView {
                 Address engine = host.as("engine");
                 List<String> row = new ArrayList<>(List.of(
                         displayName(host),
-                        Values.textOf(refresh.context().outputs(host), "address").orElse(""),
+                        Values.textOf(refresh.context().outputs(host), "address")
+                                .orElse(""),
                         describeState(host),
                         describeEngine(engine)));
                 if (certificates.hasEngineCertificates()) {
@@ -127,7 +128,8 @@ public final class StatusView {
         return switch (refresh.observed().getOrDefault(address, new Observed.Absent())) {
             case Observed.Present _
             when isStopped(address) -> {
-                problems.add(address + " is stopped. Run `skep start '" + address + "'` to start it. " + "If it is running and has only lost its address, run `skep apply`.");
+                problems.add(address + " is stopped. Run `skep start '" + address + "'` to start it. "
+                        + "If it is running and has only lost its address, run `skep apply`.");
                 yield "stopped";
             }
             case Observed.Absent _
@@ -148,12 +150,19 @@ public final class StatusView {
     }
 
     private String renderSwarm(SwarmStatus status) {
-        StringBuilder text = new StringBuilder("Swarm " + status.id() + " (queried through " + status.queriedHost() + ")\n");
-        text.append("Managers: ").append(status.reachableManagerCount()).append(" of ").append(status.managerCount());
-        text.append(" reachable; ").append(describeFaultTolerance(status.quorumMargin())).append('\n');
+        StringBuilder text =
+                new StringBuilder("Swarm " + status.id() + " (queried through " + status.queriedHost() + ")\n");
+        text.append("Managers: ")
+                .append(status.reachableManagerCount())
+                .append(" of ")
+                .append(status.managerCount());
+        text.append(" reachable; ")
+                .append(describeFaultTolerance(status.quorumMargin()))
+                .append('\n');
         status.caExpiry()
-                .ifPresent(expiry ->
-                        text.append("Swarm CA: valid until ").append(toDate(expiry)).append('\n'));
+                .ifPresent(expiry -> text.append("Swarm CA: valid until ")
+                        .append(toDate(expiry))
+                        .append('\n'));
         text.append('\n').append(renderNodes(status));
         text.append(renderServices(status)).append(renderNetworks(status));
         return text.toString();
@@ -183,15 +192,18 @@ public final class StatusView {
                     node.engineVersion(),
                     node.certificateExpiry().map(StatusView::toDate).orElse(""));
             if (node.host().isEmpty()) {
-                problems.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state() + ") is in the swarm but is not managed by skep.");
+                problems.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state()
+                        + ") is in the swarm but is not managed by skep.");
             } else if (!node.state().equals("ready")) {
-                problems.add("Node " + node.name() + " is " + node.state() + (node.error().isEmpty() ? "." : ". Its engine reports: " + node.error()));
+                problems.add("Node " + node.name() + " is " + node.state()
+                        + (node.error().isEmpty() ? "." : ". Its engine reports: " + node.error()));
             } else if (!node.reachable()) {
                 problems.add("Manager " + node.name() + " is unreachable.");
             }
             node.certificateExpiry()
                     .filter(expiry -> expiry.isBefore(now.plus(Duration.ofDays(1))))
-                    .ifPresent(expiry -> problems.add("The certificate of node " + node.name() + " expires at " + expiry + ". The engine renews it automatically as long as it can reach a manager."));
+                    .ifPresent(expiry -> problems.add("The certificate of node " + node.name() + " expires at " + expiry
+                            + ". The engine renews it automatically as long as it can reach a manager."));
         }
         status.caExpiry()
                 .filter(expiry -> expiry.isBefore(now.plus(CA_EXPIRY_WARNING)))
@@ -209,7 +221,8 @@ public final class StatusView {
                     tasks,
                     service.updateState(),
                     service.image());
-            service.problems().forEach(problem -> problems.add(problem + ". Run `skep ps " + service.name() + "` for details."));
+            service.problems()
+                    .forEach(problem -> problems.add(problem + ". Run `skep ps " + service.name() + "` for details."));
         }
         return services.isEmpty() ? "" : "\n" + services.render();
     }
@@ -223,7 +236,8 @@ public final class StatusView {
                     subnet.subnet(),
                     subnet.used() + " of " + subnet.capacity() + " (" + percentUsed + "%)");
             if (percentUsed >= SUBNET_WARNING_PERCENT) {
-                problems.add("Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + percentUsed + "% full.");
+                problems.add("Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + percentUsed
+                        + "% full.");
             }
         }
         return networks.isEmpty() ? "" : "\n" + networks.render();
@@ -232,10 +246,12 @@ public final class StatusView {
     private String describeDrift(Change change) {
         Optional<String> drainedAt = ManualDrain.drainedAt(refresh.context().outputs(change.address()));
         if (drainedAt.isPresent()) {
-            return change.address() + " was drained by `skep drain` at " + drainedAt.get() + ". Run `skep activate '" + change.address().as("host") + "'` to schedule tasks on it again.";
+            return change.address() + " was drained by `skep drain` at " + drainedAt.get() + ". Run `skep activate '"
+                    + change.address().as("host") + "'` to schedule tasks on it again.";
         }
         return change instanceof Change.Update(Address address, var _, var _, List<Difference> differences)
-                ? address + " was changed outside of skep: " + differences.stream().map(Difference::path).collect(Collectors.joining(", "))
+                ? address + " was changed outside of skep: "
+                        + differences.stream().map(Difference::path).collect(Collectors.joining(", "))
                 : change.address() + " no longer exists.";
     }
 

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,21 +69,21 @@ class AdoptTest {
 
     @BeforeAll
     void createSwarmManually() throws Exception {
-        machines = Example.written(MACHINES, "adopt", root);
-        machines.skep().must("apply", "-auto-approve");
+        machines = Example.fromText(MACHINES, "adopt", root);
+        machines.skep().succeed("apply", "-auto-approve");
         directory = Files.createDirectories(root.resolve("taken"));
         Lab lab = machines.lab();
         String address = lab.address("alpha");
         docker("alpha", "swarm init --advertise-addr " + address + " --task-history-limit 3 --cert-expiry 720h");
-        String token =
-                lab.on("alpha", "docker", "swarm", "join-token", "-q", "worker").getFirst();
+        String token = lab.exec("alpha", "docker", "swarm", "join-token", "-q", "worker")
+                .getFirst();
         docker("beta", "swarm join --token " + token + " " + address + ":2377");
         docker("alpha", "node update --label-add zone=b --label-add com.example/disk=ssd beta");
         docker("alpha", "network create -d overlay --attachable front");
         docker("alpha", "network create -d overlay --subnet 10.77.0.0/24 --gateway 10.77.0.254 --label tier=data back");
-        on("alpha", "printf hunter2 | docker secret create --label team=blue db.password -");
-        on("alpha", "printf 'one ${x}\\ntwo\\n' | docker config create page.conf -");
-        on("alpha", "head -c 300 /dev/urandom | docker config create logo -");
+        runShell("alpha", "printf hunter2 | docker secret create --label team=blue db.password -");
+        runShell("alpha", "printf 'one ${x}\\ntwo\\n' | docker config create page.conf -");
+        runShell("alpha", "head -c 300 /dev/urandom | docker config create logo -");
         docker("alpha", "service create -d --name every --mode global busybox:1 sleep 100000");
         docker(
                 "alpha",
@@ -103,7 +103,7 @@ class AdoptTest {
                         + " --cap-drop CAP_MKNOD --ulimit nofile=1024:2048 --init --user 0 --workdir /tmp"
                         + " --endpoint-mode dnsrr busybox:1 sh -c 'sleep 100000'");
         docker("alpha", "service create -d --name job --mode replicated-job --no-resolve-image busybox:1 true");
-        on("alpha", "cat > /root/compose.yaml <<'END'\n" + COMPOSE + "END\n");
+        runShell("alpha", "cat > /root/compose.yaml <<'END'\n" + COMPOSE + "END\n");
         docker("alpha", "stack deploy -c /root/compose.yaml --resolve-image never shop");
     }
 
@@ -115,13 +115,14 @@ class AdoptTest {
     @Test
     @Order(1)
     void generates_the_whole_topology_from_one_manager_address() throws Exception {
-        String said = taken().must(
+        String output = adoptedSkep()
+                .succeed(
                         "adopt",
                         "-address=" + machines.lab().address("alpha"),
                         "-key=" + machines.directory().resolve(".skep/keys/lab_ed25519"),
                         "-known-hosts=" + machines.directory().resolve(".skep/known_hosts"));
 
-        assertThat(said)
+        assertThat(output)
                 .contains("swarm (1): cert_expiry, task_history_limit")
                 .contains("node (2): labels, role")
                 .contains("network (4): ", "config (2): base64, value", "secret (1): labels, unknown")
@@ -130,7 +131,7 @@ class AdoptTest {
                 .doesNotContain("hunter2", "left unchanged");
         assertThat(read("hosts.hcl")).contains("host \"alpha\"", "host \"beta\"", "com.example/disk");
         assertThat(read("adopted.hcl")).contains("com.docker.stack.namespace", "unknown = true");
-        assertThat(taken().run("fmt", "-check").text()).isEmpty();
+        assertThat(adoptedSkep().run("fmt", "-check").text()).isEmpty();
     }
 
     @Test
@@ -138,16 +139,16 @@ class AdoptTest {
     void imports_the_swarm_without_changing_it_and_the_next_plan_is_empty() throws Exception {
         List<String> before = machines.lab().objectVersions("alpha");
 
-        Finished plan = taken().run("plan", "-concise");
+        Result plan = adoptedSkep().run("plan", "-concise");
         assertThat(plan.text()).contains("0 to add, 0 to change, 0 to destroy");
-        String applied = taken().must("apply", "-auto-approve");
+        String applied = adoptedSkep().succeed("apply", "-auto-approve");
 
         assertThat(applied).contains("0 added, 0 changed, 0 destroyed");
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
         assertThat(machines.lab().objectVersions("alpha")).isEqualTo(before);
-        assertThat(on("alpha", "docker stack ls --format '{{.Name}} {{.Services}}'"))
+        assertThat(runShell("alpha", "docker stack ls --format '{{.Name}} {{.Services}}'"))
                 .containsExactly("shop 2");
-        assertThat(new Secrets(List.of("hunter2")).filesBelow(directory)).isEmpty();
+        assertThat(new SecretScanner(List.of("hunter2")).scanFiles(directory)).isEmpty();
     }
 
     @Test
@@ -157,53 +158,53 @@ class AdoptTest {
         Files.writeString(
                 directory.resolve("adopted.hcl"), text.replace("task_history_limit = 3", "task_history_limit = 4"));
 
-        taken().must("apply", "-auto-approve");
+        adoptedSkep().succeed("apply", "-auto-approve");
 
         assertThat(
                         String.join(
                                 "",
-                                on(
+                                runShell(
                                         "alpha",
                                         "docker info --format '{{.Swarm.Cluster.Spec.Orchestration.TaskHistoryRetentionLimit}}'")))
                 .isEqualTo("4");
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(4)
     void doctor_reports_a_port_blocked_by_a_firewall() throws Exception {
-        Finished healthy = taken().run("doctor");
-        assertThat(healthy.exit()).as(healthy.text()).isZero();
+        Result healthy = adoptedSkep().run("doctor");
+        assertThat(healthy.exitCode()).as(healthy.text()).isZero();
         assertThat(healthy.text()).contains("7946/udp", "4789/udp", "2377/tcp").doesNotContain("BLOCKED");
 
-        on("beta", "iptables -I INPUT -p udp --dport 7946 -j DROP");
-        Finished closed = taken().run("doctor");
-        on("beta", "iptables -D INPUT -p udp --dport 7946 -j DROP");
+        runShell("beta", "iptables -I INPUT -p udp --dport 7946 -j DROP");
+        Result blocked = adoptedSkep().run("doctor");
+        runShell("beta", "iptables -D INPUT -p udp --dport 7946 -j DROP");
 
-        assertThat(closed.exit()).as(closed.text()).isEqualTo(1);
-        assertThat(closed.text()).contains("beta: 7946/udp is unreachable from alpha");
-        assertThat(closed.text().lines().filter(line -> line.contains("BLOCKED")))
+        assertThat(blocked.exitCode()).as(blocked.text()).isEqualTo(1);
+        assertThat(blocked.text()).contains("beta: 7946/udp is unreachable from alpha");
+        assertThat(blocked.text().lines().filter(line -> line.contains("BLOCKED")))
                 .hasSize(1);
     }
 
-    private Skep taken() {
+    private Skep adoptedSkep() {
         return new Skep(directory);
     }
 
-    private void nothingIsLeftToDo() throws InterruptedException {
-        Finished plan = taken().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        Result plan = adoptedSkep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
     private String read(String file) throws IOException {
         return Files.readString(directory.resolve(file));
     }
 
-    private void docker(String host, String words) throws InterruptedException {
-        on(host, "docker " + words);
+    private void docker(String host, String args) throws InterruptedException {
+        runShell(host, "docker " + args);
     }
 
-    private List<String> on(String host, String line) throws InterruptedException {
-        return machines.lab().on(host, "sh", "-c", line);
+    private List<String> runShell(String host, String line) throws InterruptedException {
+        return machines.lab().exec(host, "sh", "-c", line);
     }
 }

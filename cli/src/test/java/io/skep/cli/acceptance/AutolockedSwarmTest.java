@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,8 +48,8 @@ class AutolockedSwarmTest {
 
     @BeforeAll
     void createSingleManager() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "locks", root);
-        example.skep().must("apply", "-auto-approve");
+        example = Example.fromText(TOPOLOGY, "locks", root);
+        example.skep().succeed("apply", "-auto-approve");
     }
 
     @AfterAll
@@ -60,70 +60,71 @@ class AutolockedSwarmTest {
     @Test
     @Order(1)
     void restarts_the_only_manager_only_when_the_unlock_key_is_set() throws Exception {
-        String key = key();
+        String key = unlockKey();
         example.edit("json-file", "local");
 
-        Finished without = example.skep().run("apply", "-auto-approve");
+        Result withoutKey = example.skep().run("apply", "-auto-approve");
 
-        assertThat(without.exit()).isNotZero();
-        assertThat(without.text()).contains("SKEP_UNLOCK_KEY is not set");
+        assertThat(withoutKey.exitCode()).isNotZero();
+        assertThat(withoutKey.text()).contains("SKEP_UNLOCK_KEY is not set");
         assertThat(info("one", "{{.LoggingDriver}} {{.Swarm.LocalNodeState}}")).isEqualTo("json-file active");
 
-        String said = example.skep(Map.of("SKEP_UNLOCK_KEY", key)).must("apply", "-auto-approve");
+        String output = example.skep(Map.of("SKEP_UNLOCK_KEY", key)).succeed("apply", "-auto-approve");
 
         assertThat(info("one", "{{.LoggingDriver}} {{.Swarm.LocalNodeState}}")).isEqualTo("local active");
-        assertThat(said).doesNotContain("SWMKEY");
-        assertThat(new Secrets(List.of(key)).filesBelow(example.directory())).isEmpty();
-        example.skep().must("plan", "-detailed-exitcode");
+        assertThat(output).doesNotContain("SWMKEY");
+        assertThat(new SecretScanner(List.of(key)).scanFiles(example.directory()))
+                .isEmpty();
+        example.skep().succeed("plan", "-detailed-exitcode");
     }
 
     @Test
     @Order(2)
     void unlocks_a_manager_before_rotating_the_key_even_if_the_given_key_is_wrong() throws Exception {
         example.edit("[\"one\"]", "[\"one\", \"two\", \"three\"]");
-        example.skep().must("apply", "-auto-approve");
-        String before = key();
-        lock("two", "restart");
+        example.skep().succeed("apply", "-auto-approve");
+        String before = unlockKey();
+        startLocked("two", "restart");
         example.edit("autolock = true", "autolock = true  rotate { unlock_key = 2 }");
 
-        example.skep(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-" + "A".repeat(43))).must("apply", "-auto-approve");
+        example.skep(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-" + "A".repeat(43))).succeed("apply", "-auto-approve");
 
-        assertThat(key()).isNotEqualTo(before);
-        allThreeAreManagers();
+        assertThat(unlockKey()).isNotEqualTo(before);
+        assertThreeHealthyManagers();
     }
 
     @Test
     @Order(3)
     void rejoins_a_manager_that_was_offline_when_autolock_was_disabled() throws Exception {
-        example.lab().on("two", "systemctl", "stop", "docker.socket", "docker");
-        example.lab().on("one", "docker", "swarm", "update", "--autolock=false");
-        lock("two", "start");
+        example.lab().exec("two", "systemctl", "stop", "docker.socket", "docker");
+        example.lab().exec("one", "docker", "swarm", "update", "--autolock=false");
+        startLocked("two", "start");
         example.edit("autolock = true  rotate { unlock_key = 2 }", "autolock = false");
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        allThreeAreManagers();
+        assertThreeHealthyManagers();
     }
 
-    private void allThreeAreManagers() throws InterruptedException {
+    private void assertThreeHealthyManagers() throws InterruptedException {
         assertThat(example.lab().nodes("one"))
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).matches("Ready Active (Leader|Reachable)"));
-        example.skep().must("plan", "-detailed-exitcode");
+        example.skep().succeed("plan", "-detailed-exitcode");
     }
 
-    private void lock(String host, String verb) throws Exception {
-        example.lab().on(host, "systemctl", verb, "docker");
-        Lab.withinAMinute(
+    private void startLocked(String host, String verb) throws Exception {
+        example.lab().exec(host, "systemctl", verb, "docker");
+        Lab.await(
                 host + " is locked",
                 () -> info(host, "{{.Swarm.LocalNodeState}}").equals("locked"));
     }
 
-    private String key() throws InterruptedException {
-        return example.lab().on("one", "docker", "swarm", "unlock-key", "-q").getFirst();
+    private String unlockKey() throws InterruptedException {
+        return example.lab().exec("one", "docker", "swarm", "unlock-key", "-q").getFirst();
     }
 
     private String info(String host, String format) throws InterruptedException {
-        return example.lab().on(host, "docker", "info", "--format", format).getFirst();
+        return example.lab().exec(host, "docker", "info", "--format", format).getFirst();
     }
 }

@@ -2,8 +2,8 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
-import io.skep.cli.acceptance.LocalCommand.Running;
+import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,28 +94,28 @@ class AwsTest {
 
     private Example example;
     private Lab lab;
-    private Ec2 ec2;
+    private Ec2Emulator ec2;
     private Skep skep;
-    private List<String> before;
+    private List<String> initialResourceIds;
 
     @BeforeAll
     void createEmptyVpc() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "ec2", root);
+        example = Example.fromText(TOPOLOGY, "ec2", root);
         lab = new Lab("ec2-instances");
         lab.removeAll();
-        ec2 = Ec2.start(lab);
-        String vpc = Ec2.only(ec2.ask("CreateVpc", "CidrBlock=" + InstanceHosts.INSIDE), "vpcId");
+        ec2 = Ec2Emulator.start(lab);
+        String vpc = Ec2Emulator.singleText(ec2.call("CreateVpc", "CidrBlock=" + InstanceHosts.PRIVATE_CIDR), "vpcId");
         for (int zone = 0; zone < 3; zone++) {
-            ec2.ask(
+            ec2.call(
                     "CreateSubnet",
                     "VpcId=" + vpc,
                     "CidrBlock=198.19." + 16 * zone + ".0/20",
-                    "AvailabilityZone=" + Ec2.REGION + "abc".charAt(zone));
+                    "AvailabilityZone=" + Ec2Emulator.REGION + "abc".charAt(zone));
         }
         Map<String, String> environment = new TreeMap<>(ec2.environment());
         environment.put("SKEP_VAR_vpc", vpc);
         skep = example.skep(environment);
-        before = ec2.things();
+        initialResourceIds = ec2.resourceIds();
     }
 
     @AfterAll
@@ -127,19 +127,19 @@ class AwsTest {
     @Test
     @Order(1)
     void resumes_an_apply_that_was_killed_while_creating_instances() throws Exception {
-        assertThat(skep.must("plan")).contains("host.worker[1] will be created");
-        Running killed = skep.start("apply", "-auto-approve");
+        assertThat(skep.succeed("plan")).contains("host.worker[1] will be created");
+        RunningProcess killed = skep.start("apply", "-auto-approve");
         while (killed.process().isAlive() && lab.hosts().size() < 3) {
             Thread.sleep(100);
         }
         assertThat(killed.process().isAlive()).as(killed.text()).isTrue();
         killed.process().destroyForcibly().waitFor();
 
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
-        theGoalIsReached();
+        assertConverged();
         for (String host : HOSTS) {
-            assertThat(lab.on("manager-1", "docker", "node", "inspect", host, "--format", "{{.Status.Addr}}"))
+            assertThat(lab.exec("manager-1", "docker", "node", "inspect", host, "--format", "{{.Status.Addr}}"))
                     .as("nodes communicate over their private VPC addresses")
                     .allMatch(address -> address.startsWith("198.19."));
         }
@@ -148,36 +148,36 @@ class AwsTest {
     @Test
     @Order(2)
     void detects_and_repairs_a_terminated_instance_and_a_changed_tag() throws Exception {
-        String manager = ec2.instance("manager-2");
-        String worker = ec2.instance("worker-1");
-        ec2.ask("CreateTags", "ResourceId.1=" + manager, "Tag.1.Key=team", "Tag.1.Value=nobody");
-        ec2.ask("TerminateInstances", "InstanceId.1=" + worker);
+        String manager = ec2.instanceId("manager-2");
+        String worker = ec2.instanceId("worker-1");
+        ec2.call("CreateTags", "ResourceId.1=" + manager, "Tag.1.Key=team", "Tag.1.Value=nobody");
+        ec2.call("TerminateInstances", "InstanceId.1=" + worker);
 
-        Finished plan = skep.run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isEqualTo(2);
+        Result plan = skep.run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isEqualTo(2);
         assertThat(plan.text())
                 .contains("host.worker[0] will be created")
                 .contains("host.manager[1] will be updated in place")
                 .containsPattern("team\"?]?\\s+= \"nobody\" -> \"shop\"");
 
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
-        theGoalIsReached();
-        assertThat(ec2.instance("manager-2")).isEqualTo(manager);
-        assertThat(ec2.instance("worker-1")).isNotEqualTo(worker);
+        assertConverged();
+        assertThat(ec2.instanceId("manager-2")).isEqualTo(manager);
+        assertThat(ec2.instanceId("worker-1")).isNotEqualTo(worker);
     }
 
     @Test
     @Order(3)
     void replaces_a_manager_without_losing_quorum() throws Exception {
-        String old = ec2.instance("manager-3");
-        try (Watch<SortedMap<String, String>> nodes =
-                Watch.every(Duration.ofMillis(300), () -> lab.nodes("manager-1"))) {
-            skep.must("apply", "-auto-approve", "-replace=host.manager[2]");
-            assertThat(nodes.seen()).allSatisfy(Quorum::kept);
+        String previousInstance = ec2.instanceId("manager-3");
+        try (BackgroundPoller<SortedMap<String, String>> nodes =
+                BackgroundPoller.every(Duration.ofMillis(300), () -> lab.nodes("manager-1"))) {
+            skep.succeed("apply", "-auto-approve", "-replace=host.manager[2]");
+            assertThat(nodes.values()).allSatisfy(Quorum::assertHeld);
         }
-        theGoalIsReached();
-        assertThat(ec2.instance("manager-3")).isNotEqualTo(old);
+        assertConverged();
+        assertThat(ec2.instanceId("manager-3")).isNotEqualTo(previousInstance);
     }
 
     @Test
@@ -186,28 +186,28 @@ class AwsTest {
         Files.move(example.directory().resolve(".skep/state"), root.resolve("lost"));
         Files.deleteIfExists(example.directory().resolve(".skep/state.json"));
 
-        assertThat(skep.must("recover", "-auto-approve")).contains("Found and imported: host.worker[1]");
-        skep.must("apply", "-auto-approve");
+        assertThat(skep.succeed("recover", "-auto-approve")).contains("Found and imported: host.worker[1]");
+        skep.succeed("apply", "-auto-approve");
 
-        theGoalIsReached();
+        assertConverged();
     }
 
     @Test
     @Order(5)
     void destroy_leaves_nothing() throws Exception {
-        skep.must("destroy", "-auto-approve");
+        skep.succeed("destroy", "-auto-approve");
 
-        assertThat(ec2.things()).isEqualTo(before);
+        assertThat(ec2.resourceIds()).isEqualTo(initialResourceIds);
         assertThat(lab.hosts()).isEmpty();
     }
 
-    private void theGoalIsReached() throws Exception {
+    private void assertConverged() throws Exception {
         SortedMap<String, String> nodes = lab.nodes("manager-1");
         assertThat(nodes.keySet()).isEqualTo(new TreeSet<>(HOSTS));
         assertThat(nodes.values()).allMatch(node -> node.startsWith("Ready Active"));
-        assertThat(lab.replicasWithinAMinute("manager-1", "web", "5/5")).isEqualTo("5/5");
+        assertThat(lab.awaitReplicas("manager-1", "web", "5/5")).isEqualTo("5/5");
         assertThat(lab.hosts()).hasSameSizeAs(HOSTS);
-        Finished plan = skep.run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+        Result plan = skep.run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -75,7 +75,7 @@ class BundleTest {
             """;
 
     /** Builds an archive in the layout of Docker's static binaries from the packages cached on lab hosts. */
-    private static final String ARCHIVE = """
+    private static final String BUILD_ARCHIVE_SCRIPT = """
             cd /root
             mkdir all docker
             for package in /var/cache/apt/archives/*.deb; do dpkg-deb -x $package all; done
@@ -86,7 +86,7 @@ class BundleTest {
             rm -r all docker
             """;
 
-    private static final String CLOSED =
+    private static final String REMOVE_PACKAGE_SOURCES_SCRIPT =
             "rm -rf /etc/apt/sources.list /etc/apt/sources.list.d/* /var/lib/apt/lists/* /var/cache/apt/archives/*.deb /root/docker.tgz";
 
     @TempDir
@@ -96,22 +96,22 @@ class BundleTest {
 
     @BeforeAll
     void prepareOfflineHostsAndBundleInputs() throws Exception {
-        site = Example.written(HOSTS, "bundle", root);
-        site.skep().must("apply", "-auto-approve");
+        site = Example.fromText(HOSTS, "bundle", root);
+        site.skep().succeed("apply", "-auto-approve");
         Lab lab = site.lab();
-        lab.on("alpha", "sh", "-c", ARCHIVE);
+        lab.exec("alpha", "sh", "-c", BUILD_ARCHIVE_SCRIPT);
         lab.docker("cp", "bundle-alpha:/root/docker.tgz", site.directory().toString());
         lab.docker(
                 "cp",
                 "bundle-beta:/var/cache/apt/archives",
                 site.directory().resolve("packages").toString());
         for (String host : List.of("alpha", "beta")) {
-            lab.on(host, "sh", "-c", CLOSED);
+            lab.exec(host, "sh", "-c", REMOVE_PACKAGE_SOURCES_SCRIPT);
         }
-        Finished image = new LocalCommand(
+        Result image = new LocalCommand(
                         site.directory(), "sh", "../images/make-image.sh", "image.tar", IMAGE, "busybox-static")
                 .run();
-        assertThat(image.exit()).as(image.text()).isZero();
+        assertThat(image.exitCode()).as(image.text()).isZero();
         lab.docker("load", "-i", site.directory().resolve("image.tar").toString());
         Files.writeString(site.directory().resolve("main.hcl"), SITE);
     }
@@ -125,28 +125,28 @@ class BundleTest {
     @Test
     @Order(1)
     void builds_bundles_from_an_archive_and_from_packages() throws Exception {
-        assertThat(site.skep().must("bundle", "-out=archive.skepbundle", "-archive=docker.tgz"))
+        assertThat(site.skep().succeed("bundle", "-out=archive.skepbundle", "-archive=docker.tgz"))
                 .contains("saving " + IMAGE, "the engine from docker.tgz and 1 image for ");
-        assertThat(site.skep().must("bundle", "-out=packages.skepbundle", "-packages=packages"))
+        assertThat(site.skep().succeed("bundle", "-out=packages.skepbundle", "-packages=packages"))
                 .contains("the engine from docker.io 20.10.", " and 1 image for ");
     }
 
     @Test
     @Order(2)
     void rejects_a_truncated_bundle_before_changing_any_host() throws Exception {
-        Path whole = site.directory().resolve("packages.skepbundle");
-        byte[] bytes = Files.readAllBytes(whole);
-        Files.write(whole, Arrays.copyOf(bytes, bytes.length / 2));
+        Path bundle = site.directory().resolve("packages.skepbundle");
+        byte[] bytes = Files.readAllBytes(bundle);
+        Files.write(bundle, Arrays.copyOf(bytes, bytes.length / 2));
 
-        Finished refused = site.skep().run("apply", "-auto-approve");
-        Files.write(whole, bytes);
+        Result refused = site.skep().run("apply", "-auto-approve");
+        Files.write(bundle, bytes);
 
-        assertThat(refused.exit()).as(refused.text()).isEqualTo(1);
+        assertThat(refused.exitCode()).as(refused.text()).isEqualTo(1);
         // Line wrapping depends on the length of the directory name.
         assertThat(refused.text().replaceAll("\\s+", " "))
                 .contains("engine.beta (main.hcl:16:3)", "or it is truncated");
         for (String host : List.of("alpha", "beta")) {
-            assertThat(site.lab().on(host, "sh", "-c", "ls /etc/docker /var/lib/skep 2> /dev/null || true"))
+            assertThat(site.lab().exec(host, "sh", "-c", "ls /etc/docker /var/lib/skep 2> /dev/null || true"))
                     .isEmpty();
         }
     }
@@ -154,19 +154,20 @@ class BundleTest {
     @Test
     @Order(3)
     void creates_a_swarm_and_runs_the_image_from_bundles_alone() throws Exception {
-        site.skep().must("apply", "-auto-approve");
+        site.skep().succeed("apply", "-auto-approve");
 
         Lab lab = site.lab();
-        assertThat(lab.replicasWithinAMinute("alpha", "every", "2/2")).isEqualTo("2/2");
-        assertThat(lab.on("alpha", "readlink", "/usr/bin/dockerd"))
+        assertThat(lab.awaitReplicas("alpha", "every", "2/2")).isEqualTo("2/2");
+        assertThat(lab.exec("alpha", "readlink", "/usr/bin/dockerd"))
                 .containsExactly("/usr/local/libexec/skep-docker/current/dockerd");
-        assertThat(lab.on("beta", "apt-mark", "showhold")).contains("docker.io");
+        assertThat(lab.exec("beta", "apt-mark", "showhold")).contains("docker.io");
         for (String host : List.of("alpha", "beta")) {
-            assertThat(lab.on(host, "docker", "image", "ls", "--format", "{{.Repository}}:{{.Tag}}"))
+            assertThat(lab.exec(host, "docker", "image", "ls", "--format", "{{.Repository}}:{{.Tag}}"))
                     .containsExactly(IMAGE);
-            assertThat(lab.on(host, "sh", "-c", "ls -A /var/lib/skep/archives")).isEmpty();
+            assertThat(lab.exec(host, "sh", "-c", "ls -A /var/lib/skep/archives"))
+                    .isEmpty();
         }
-        Finished plan = site.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+        Result plan = site.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 }

@@ -2,8 +2,8 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
-import io.skep.cli.acceptance.LocalCommand.Running;
+import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class CertificatesTest {
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "certificates", root);
+        example = Example.fromText(TOPOLOGY, "certificates", root);
     }
 
     @AfterAll
@@ -75,77 +75,76 @@ class CertificatesTest {
     @Test
     @Order(1)
     void reports_and_renews_an_expired_certificate() throws Exception {
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
         assertThat(docker("version").text()).contains("certificate has expired");
         assertThat(example.skep().run("status").text()).contains("The certificate of the engine on one expired on");
         example.edit("valid  = \"1s\"", "sans   = [\"docker.example\"]");
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isEqualTo(2);
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isEqualTo(2);
         assertThat(plan.text()).contains("certificate = \"expired on ");
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
         assertThat(docker("version", "--format", "{{.Server.Os}}").text()).isEqualTo("linux\n");
         assertThat(docker("run", "-d", "--name", "stays", "web:1", "sleep", "10000")
-                        .exit())
+                        .exitCode())
                 .isZero();
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(2)
     void keys_are_readable_only_by_their_owner_and_clients_need_a_certificate() throws Exception {
-        assertThat(example.lab().on("one", "stat", "-c", "%a %U", "/etc/docker/server-key.pem"))
+        assertThat(example.lab().exec("one", "stat", "-c", "%a %U", "/etc/docker/server-key.pem"))
                 .containsExactly("400 root");
-        Finished nobody =
-                sh("unset DOCKER_CERT_PATH; docker --tls --tlscacert " + files().resolve("ca.pem") + " version");
-        assertThat(nobody.exit()).isNotZero();
+        Result withoutCertificate = sh("unset DOCKER_CERT_PATH; docker --tls --tlscacert "
+                + clientCertDirectory().resolve("ca.pem") + " version");
+        assertThat(withoutCertificate.exitCode()).isNotZero();
         // In TLS 1.3, the client is already sending its request when the engine rejects it and closes the connection.
-        assertThat(nobody.text())
+        assertThat(withoutCertificate.text())
                 .containsAnyOf("certificate required", "bad certificate", "connection reset by peer", "broken pipe");
-        Finished plain = sh("unset DOCKER_TLS_VERIFY DOCKER_CERT_PATH; docker version");
+        Result plain = sh("unset DOCKER_TLS_VERIFY DOCKER_CERT_PATH; docker version");
         assertThat(plain.text()).contains("HTTP request to an HTTPS server");
-        Finished config = new LocalCommand(
+        Result config = new LocalCommand(
                         example.directory(),
                         "sh",
                         "-c",
-                        "unset DOCKER_HOST; docker $(" + skep() + " config one) version --format '{{.Server.Os}}'")
+                        "unset DOCKER_HOST; docker $(" + launcher() + " config one) version --format '{{.Server.Os}}'")
                 .run();
         assertThat(config.text()).isEqualTo("linux\n");
     }
 
     @Test
     @Order(3)
-    void rotates_the_ca_without_failing_a_request_of_a_polling_client()
-            throws Exception {
+    void rotates_the_ca_without_failing_a_request_of_a_polling_client() throws Exception {
         Path stop = example.directory().resolve("stop");
-        Running asking = new LocalCommand(
+        RunningProcess client = new LocalCommand(
                         example.directory(),
                         "sh",
                         "-c",
-                        "eval \"$(" + skep() + " env -shell=sh one)\"; while [ ! -e stop ]; do"
+                        "eval \"$(" + launcher() + " env -shell=sh one)\"; while [ ! -e stop ]; do"
                                 + " docker version --format 'answered by {{.Server.Os}}' || echo refused; done")
-                .started();
-        String started = container();
+                .start();
+        String initialStatus = containerStatus();
 
-        moreAnswers(asking);
+        awaitMoreResponses(client);
         example.edit("rotate { ca = 0 }", "rotate { ca = 1 }");
-        example.skep().must("apply", "-auto-approve");
-        moreAnswers(asking);
-        assertThat(authorities(files().resolve("ca.pem"))).isEqualTo(2);
-        nothingIsLeftToDo();
+        example.skep().succeed("apply", "-auto-approve");
+        awaitMoreResponses(client);
+        assertThat(countCertificates(clientCertDirectory().resolve("ca.pem"))).isEqualTo(2);
+        assertPlanIsEmpty();
         example.edit("overlap = \"1h\"", "overlap = \"0s\"");
-        example.skep().must("apply", "-auto-approve");
-        moreAnswers(asking);
+        example.skep().succeed("apply", "-auto-approve");
+        awaitMoreResponses(client);
         Files.writeString(stop, "");
-        List<String> told = asking.finished().text().lines().distinct().toList();
+        List<String> responses = client.await().text().lines().distinct().toList();
 
-        assertThat(told).containsExactly("answered by linux");
-        assertThat(authorities(files().resolve("ca.pem"))).isEqualTo(1);
-        assertThat(container())
+        assertThat(responses).containsExactly("answered by linux");
+        assertThat(countCertificates(clientCertDirectory().resolve("ca.pem"))).isEqualTo(1);
+        assertThat(containerStatus())
                 .as("live-restore keeps the container running")
-                .isEqualTo(started);
-        nothingIsLeftToDo();
+                .isEqualTo(initialStatus);
+        assertPlanIsEmpty();
     }
 
     @Test
@@ -157,7 +156,7 @@ class CertificatesTest {
 
         // Certificates are backdated by ten minutes, so this one is immediately in the last third of its lifetime.
         example.edit("sans   = [\"docker.example\"]", "sans = [\"other.example\"]\nvalid = \"4m\"");
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
         assertThat(sh(verifyHostname).text()).contains("Verified peername: other.example");
         assertThat(example.skep().run("status").text()).contains("The certificate of the engine on one expires on");
@@ -166,49 +165,50 @@ class CertificatesTest {
     @Test
     @Order(5)
     void destroy_leaves_nothing() throws Exception {
-        example.skep().must("destroy", "-auto-approve");
+        example.skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.directory().resolve(".skep/tls")).doesNotExist();
     }
 
-    private void nothingIsLeftToDo() throws InterruptedException {
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
-    private static void moreAnswers(Running asking) throws InterruptedException {
-        int enough = asking.text().length() + 400;
-        for (int tries = 0; tries < 300 && asking.text().length() < enough; tries++) {
+    private static void awaitMoreResponses(RunningProcess client) throws InterruptedException {
+        int targetLength = client.text().length() + 400;
+        for (int tries = 0; tries < 300 && client.text().length() < targetLength; tries++) {
             Thread.sleep(100);
         }
-        assertThat(asking.text().length()).as(asking.text()).isGreaterThanOrEqualTo(enough);
+        assertThat(client.text().length()).as(client.text()).isGreaterThanOrEqualTo(targetLength);
     }
 
-    private String container() throws InterruptedException {
+    private String containerStatus() throws InterruptedException {
         return docker("inspect", "--format", "{{.State.Pid}} {{.State.StartedAt}} {{.State.Running}}", "stays")
                 .text();
     }
 
-    private static int authorities(Path file) throws IOException {
+    private static int countCertificates(Path file) throws IOException {
         return Files.readString(file).split("BEGIN CERTIFICATE", -1).length - 1;
     }
 
-    private Finished docker(String... words) throws InterruptedException {
-        return sh("docker '" + String.join("' '", words) + "'");
+    private Result docker(String... args) throws InterruptedException {
+        return sh("docker '" + String.join("' '", args) + "'");
     }
 
     /** Runs a command line in a shell that has evaluated {@code skep env} for the engine. */
-    private Finished sh(String line) throws InterruptedException {
-        return new LocalCommand(example.directory(), "sh", "-c", "eval \"$(" + skep() + " env -shell=sh one)\"; " + line)
+    private Result sh(String line) throws InterruptedException {
+        return new LocalCommand(
+                        example.directory(), "sh", "-c", "eval \"$(" + launcher() + " env -shell=sh one)\"; " + line)
                 .run();
     }
 
-    private static Path skep() {
+    private static Path launcher() {
         return Skep.LAUNCHER;
     }
 
-    private Path files() {
+    private Path clientCertDirectory() {
         return example.directory().resolve(".skep/tls/alice");
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,7 +70,7 @@ class ClusterTest {
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "cluster", root);
+        example = Example.fromText(TOPOLOGY, "cluster", root);
     }
 
     @AfterAll
@@ -81,21 +81,21 @@ class ClusterTest {
     @Test
     @Order(1)
     void initializes_the_swarm_with_all_configured_settings() throws Exception {
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(swarm())
+        assertThat(swarmJson())
                 .contains("\"TaskHistoryRetentionLimit\":3", "\"HeartbeatPeriod\":7000000000")
                 .contains("\"NodeCertExpiry\":2592000000000000", "\"SnapshotInterval\":500", "\"KeepOldSnapshots\":2")
                 .contains("\"LogEntriesForSlowFollowers\":100", "\"HeartbeatTick\":1", "\"ElectionTick\":12")
                 .contains("\"AutoLockManagers\":true", "\"team\":\"blue\"")
                 .contains("\"DefaultAddrPool\":[\"10.200.0.0/16\"]", "\"SubnetSize\":26", "\"DataPathPort\":7777");
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(2)
     void updates_and_removes_settings_and_rejects_changes_to_immutable_ones() throws Exception {
-        String tokens = tokens();
+        String tokens = joinTokens();
         example.edit("task_history_limit             = 3", "task_history_limit             = 0");
         example.edit("max_snapshots                  = 2\n", "");
         example.edit(
@@ -103,24 +103,27 @@ class ClusterTest {
                 "external_ca { url = \"https://ca.example.org/sign\" }");
         example.edit("rotate { join_tokens = 1 }", "rotate { join_tokens = 2 }");
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(swarm())
+        assertThat(swarmJson())
                 .contains("\"TaskHistoryRetentionLimit\":0", "\"KeepOldSnapshots\":0", "https://ca.example.org/sign")
                 .doesNotContain("\"team\"");
-        assertThat(tokens()).isNotEqualTo(tokens);
-        nothingIsLeftToDo();
+        assertThat(joinTokens()).isNotEqualTo(tokens);
+        assertPlanIsEmpty();
         example.edit("data_path_port                 = 7777", "data_path_port                 = 7778");
-        Finished refused = example.skep().run("plan");
-        assertThat(refused.exit()).isNotZero();
-        assertThat(refused.text()).contains("These settings are fixed when the swarm is initialized: data_path_port", "Restore the previous value");
+        Result refused = example.skep().run("plan");
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.text())
+                .contains(
+                        "These settings are fixed when the swarm is initialized: data_path_port",
+                        "Restore the previous value");
         example.edit("data_path_port                 = 7778", "data_path_port                 = 7777");
     }
 
     @Test
     @Order(3)
     void rotates_the_root_ca_and_then_switches_to_a_custom_one() throws Exception {
-        String before = example.skep().must("state", "show", "swarm.cluster");
+        String before = example.skep().succeed("state", "show", "swarm.cluster");
         example.edit("external_ca { url = \"https://ca.example.org/sign\" }", "");
         example.edit("rotate { join_tokens = 2 }", """
                 rotate {
@@ -129,13 +132,13 @@ class ClusterTest {
                   }
                 """);
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(swarm()).contains("\"ForceRotate\":1").doesNotContain("\"RootRotationInProgress\":true");
-        assertThat(example.skep().must("state", "show", "swarm.cluster")).isNotEqualTo(before);
-        nothingIsLeftToDo();
+        assertThat(swarmJson()).contains("\"ForceRotate\":1").doesNotContain("\"RootRotationInProgress\":true");
+        assertThat(example.skep().succeed("state", "show", "swarm.cluster")).isNotEqualTo(before);
+        assertPlanIsEmpty();
 
-        ownCertificate();
+        generateCustomCa();
         example.edit("    ca          = 1\n", "");
         example.edit("rotate_after_join              = true", """
                 rotate_after_join              = true
@@ -145,12 +148,12 @@ class ClusterTest {
                   }
                 """);
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(root()).isEqualTo(read("ca.pem"));
-        nothingIsLeftToDo();
+        assertThat(trustRoot()).isEqualTo(read("ca.pem"));
+        assertPlanIsEmpty();
         String key = read("ca.key").lines().skip(1).findFirst().orElseThrow();
-        assertThat(new Secrets(List.of(key)).filesBelow(example.directory().resolve(".skep")))
+        assertThat(new SecretScanner(List.of(key)).scanFiles(example.directory().resolve(".skep")))
                 .isEmpty();
     }
 
@@ -158,50 +161,51 @@ class ClusterTest {
     @Order(4)
     void apply_unlocks_a_manager_that_was_locked_by_a_restart() throws Exception {
         String key =
-                example.lab().on("one", "docker", "swarm", "unlock-key", "-q").getFirst();
-        example.lab().on("two", "systemctl", "restart", "docker");
-        waitFor("two", "locked");
+                example.lab().exec("one", "docker", "swarm", "unlock-key", "-q").getFirst();
+        example.lab().exec("two", "systemctl", "restart", "docker");
+        awaitNodeState("two", "locked");
 
-        Finished plan = example.skep().run("plan");
+        Result plan = example.skep().run("plan");
         assertThat(plan.text()).contains("node.manager[\"two\"] will be updated in place", "locked");
-        String said = example.skep().must("apply", "-auto-approve");
+        String output = example.skep().succeed("apply", "-auto-approve");
 
-        waitFor("two", "active");
+        awaitNodeState("two", "active");
         assertThat(example.lab().nodes("one"))
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
-        nothingIsLeftToDo();
-        assertThat(said).doesNotContain("SWMKEY");
-        assertThat(new Secrets(List.of(key)).filesBelow(example.directory())).isEmpty();
+        assertPlanIsEmpty();
+        assertThat(output).doesNotContain("SWMKEY");
+        assertThat(new SecretScanner(List.of(key)).scanFiles(example.directory()))
+                .isEmpty();
     }
 
     @Test
     @Order(5)
     void destroy_leaves_nothing() throws Exception {
-        example.skep().must("destroy", "-auto-approve");
+        example.skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.lab().networks()).isEmpty();
     }
 
-    private void nothingIsLeftToDo() throws InterruptedException {
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
-    private void waitFor(String host, String state) throws InterruptedException {
-        String now = "";
-        for (int second = 0; second < 60 && !now.equals(state); second++) {
+    private void awaitNodeState(String host, String state) throws InterruptedException {
+        String current = "";
+        for (int second = 0; second < 60 && !current.equals(state); second++) {
             Thread.sleep(1000);
-            now = example.lab()
-                    .on(host, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}")
+            current = example.lab()
+                    .exec(host, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}")
                     .getFirst();
         }
-        assertThat(now).isEqualTo(state);
+        assertThat(current).isEqualTo(state);
     }
 
-    private void ownCertificate() throws InterruptedException {
-        List<String> words = List.of(
+    private void generateCustomCa() throws InterruptedException {
+        List<String> args = List.of(
                 "openssl",
                 "req",
                 "-x509",
@@ -220,9 +224,9 @@ class ClusterTest {
                 "/CN=own",
                 "-addext",
                 "basicConstraints=critical,CA:TRUE");
-        assertThat(new LocalCommand(example.directory(), java.util.Map.of(), words)
+        assertThat(new LocalCommand(example.directory(), java.util.Map.of(), args)
                         .run()
-                        .exit())
+                        .exitCode())
                 .isZero();
     }
 
@@ -231,19 +235,19 @@ class ClusterTest {
     }
 
     /** Returns the swarm as JSON, as reported by the first manager's engine. It contains no tokens. */
-    private String swarm() throws InterruptedException {
-        return String.join("", example.lab().on("one", "docker", "info", "--format", "{{json .Swarm.Cluster}}"));
+    private String swarmJson() throws InterruptedException {
+        return String.join("", example.lab().exec("one", "docker", "info", "--format", "{{json .Swarm.Cluster}}"));
     }
 
-    private String root() throws InterruptedException {
+    private String trustRoot() throws InterruptedException {
         return String.join(
                         "\n",
-                        example.lab().on("one", "docker", "info", "--format", "{{.Swarm.Cluster.TLSInfo.TrustRoot}}"))
+                        example.lab().exec("one", "docker", "info", "--format", "{{.Swarm.Cluster.TLSInfo.TrustRoot}}"))
                 .strip();
     }
 
-    private String tokens() throws InterruptedException {
-        return String.join("", example.lab().on("one", "docker", "swarm", "join-token", "-q", "worker"))
-                + String.join("", example.lab().on("one", "docker", "swarm", "join-token", "-q", "manager"));
+    private String joinTokens() throws InterruptedException {
+        return String.join("", example.lab().exec("one", "docker", "swarm", "join-token", "-q", "worker"))
+                + String.join("", example.lab().exec("one", "docker", "swarm", "join-token", "-q", "manager"));
     }
 }

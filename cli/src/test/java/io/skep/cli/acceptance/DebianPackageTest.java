@@ -22,13 +22,13 @@ class DebianPackageTest extends PackageContract {
     }
 
     @Override
-    String share(Shell shell) {
+    String shareDirectory(Shell shell) {
         return shell.environment().get("INSTALLATION") + "/../../share";
     }
 
     @Test
     void dpkg_installs_it_on_a_system_without_java_and_removes_all_of_it() throws IOException, InterruptedException {
-        String printed = shellIn("dpkg")
+        String output = shellIn("dpkg")
                 .with("PACKAGES", PACKAGES)
                 .with("IMAGE", System.getProperty("skep.host.image"))
                 .succeed("""
@@ -41,6 +41,6 @@ class DebianPackageTest extends PackageContract {
                             echo "left: $(find /usr -name "*skep*" -not -path "/usr/local/*")."'
                         """);
 
-        assertThat(printed).contains("Apply complete", "left: .");
+        assertThat(output).contains("Apply complete", "left: .");
     }
 }

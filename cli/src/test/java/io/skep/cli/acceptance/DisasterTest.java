@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,13 +73,13 @@ class DisasterTest {
     private static Path root;
 
     private Example example;
-    private List<String> addresses = List.of();
+    private List<String> originalAddresses = List.of();
 
     @BeforeAll
     void createSwarm() throws Exception {
-        example = Example.written(TOPOLOGY, "disaster", root);
-        skep().must("apply", "-auto-approve");
-        addresses = List.of(address("one"), address("two"), address("three"));
+        example = Example.fromText(TOPOLOGY, "disaster", root);
+        skep().succeed("apply", "-auto-approve");
+        originalAddresses = List.of(address("one"), address("two"), address("three"));
     }
 
     @AfterAll
@@ -90,16 +90,17 @@ class DisasterTest {
     @Test
     @Order(1)
     void backs_up_a_follower_and_all_managers_are_ready_afterward() throws Exception {
-        String said = skep().must("swarm", "backup");
+        String output = skep().succeed("swarm", "backup");
 
-        assertThat(said).contains("archive its Raft log and restart it: done after", "encrypted and verified");
+        assertThat(output).contains("archive its Raft log and restart it: done after", "encrypted and verified");
         assertThat(example.lab().nodes("one"))
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
-        assertThat(skep().must("swarm", "backups")).containsPattern("(two|three) \\d+\\.");
-        assertThat(new Secrets(List.of("canary")).filesBelow(example.directory())).isEmpty();
-        assertThat(example.lab().on("two", "ls", "/var/lib/docker")).doesNotContain("skep-backup.tar.gz");
-        nothingIsLeftToDo();
+        assertThat(skep().succeed("swarm", "backups")).containsPattern("(two|three) \\d+\\.");
+        assertThat(new SecretScanner(List.of("canary")).scanFiles(example.directory()))
+                .isEmpty();
+        assertThat(example.lab().exec("two", "ls", "/var/lib/docker")).doesNotContain("skep-backup.tar.gz");
+        assertPlanIsEmpty();
     }
 
     @Test
@@ -110,41 +111,44 @@ class DisasterTest {
         }
         waitForNoLeader();
 
-        Finished status = skep().run("status");
-        assertThat(status.exit()).isEqualTo(1);
-        assertThat(status.text())
-                .contains("lost quorum", "only 1 of its 3 managers responds", "skep swarm recover");
-        Finished plan = skep().run("plan");
-        assertThat(plan.exit()).as(plan.text()).isIn(1, 8);
+        Result status = skep().run("status");
+        assertThat(status.exitCode()).isEqualTo(1);
+        assertThat(status.text()).contains("lost quorum", "only 1 of its 3 managers responds", "skep swarm recover");
+        Result plan = skep().run("plan");
+        assertThat(plan.exitCode()).as(plan.text()).isIn(1, 8);
         assertThat(plan.text()).contains("lost quorum", "swarm recover");
-        assertThat(skep().run("apply", "-auto-approve").exit()).isIn(1, 8);
+        assertThat(skep().run("apply", "-auto-approve").exitCode()).isIn(1, 8);
         assertThat(example.lab().hosts()).hasSize(1);
 
-        Finished undeclared = skep().run("swarm", "recover", "-auto-approve");
-        assertThat(undeclared.exit()).isEqualTo(8);
-        assertThat(undeclared.text()).contains("its log ends at index", "Changes that the other managers accepted but did not replicate", "swarm recover -disaster");
+        Result withoutDisasterFlag = skep().run("swarm", "recover", "-auto-approve");
+        assertThat(withoutDisasterFlag.exitCode()).isEqualTo(8);
+        assertThat(withoutDisasterFlag.text())
+                .contains(
+                        "its log ends at index",
+                        "Changes that the other managers accepted but did not replicate",
+                        "swarm recover -disaster");
     }
 
     @Test
     @Order(3)
     void recovers_from_the_surviving_manager_and_returns_to_three_managers() throws Exception {
-        String said = skep().must("swarm", "recover", "-disaster", "-auto-approve");
-        assertThat(said).contains("The swarm now runs with one manager");
+        String output = skep().succeed("swarm", "recover", "-disaster", "-auto-approve");
+        assertThat(output).contains("The swarm now runs with one manager");
         assertThat(example.lab().nodes("one")).hasSize(1);
-        assertThat(example.lab().on("one", "sh", "-c", "ls -d /var/lib/docker/swarm-before-*"))
+        assertThat(example.lab().exec("one", "sh", "-c", "ls -d /var/lib/docker/swarm-before-*"))
                 .hasSize(1);
-        assertThat(skep().must("swarm", "recover", "-disaster", "-auto-approve"))
+        assertThat(skep().succeed("swarm", "recover", "-disaster", "-auto-approve"))
                 .contains("nothing to recover");
 
-        skep().must("apply", "-auto-approve");
+        skep().succeed("apply", "-auto-approve");
 
         assertThat(example.lab().nodes("one"))
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
-        assertThat(example.lab().on("one", "docker", "info", "--format", "{{.Swarm.Cluster.DataPathPort}}"))
+        assertThat(example.lab().exec("one", "docker", "info", "--format", "{{.Swarm.Cluster.DataPathPort}}"))
                 .containsExactly("7777");
-        everyTaskReadsItsSecret();
-        nothingIsLeftToDo();
+        assertAllTasksReadSecret();
+        assertPlanIsEmpty();
     }
 
     @Test
@@ -154,7 +158,7 @@ class DisasterTest {
             example.lab().docker("rm", "-fv", "disaster-" + host);
         }
         String network = example.lab().networks().getFirst();
-        List<String> taken = List.of(
+        List<String> addressHolders = List.of(
                 example.lab()
                         .docker("run", "-d", "--rm", "--network", network, "--entrypoint", "sleep", hostImage(), "600")
                         .getFirst(),
@@ -165,35 +169,37 @@ class DisasterTest {
                         .docker("run", "-d", "--rm", "--network", network, "--entrypoint", "sleep", hostImage(), "600")
                         .getFirst());
         try {
-            skep().must(
+            skep().succeed(
                             "apply",
                             "-auto-approve",
                             "-target=engine.manager[\"one\"]",
                             "-target=engine.manager[\"two\"]",
                             "-target=engine.manager[\"three\"]");
             assertThat(List.of(address("one"), address("two"), address("three")))
-                    .doesNotContainAnyElementsOf(addresses);
-            String backup = backup();
+                    .doesNotContainAnyElementsOf(originalAddresses);
+            String backup = backupFile();
 
-            Finished undeclared = skep().run("swarm", "restore", backup, "-host=one");
-            assertThat(undeclared.exit()).as(undeclared.text()).isEqualTo(8);
-            skep().must("swarm", "restore", backup, "-host=one", "-disaster", "-auto-approve");
+            Result withoutDisasterFlag = skep().run("swarm", "restore", backup, "-host=one");
+            assertThat(withoutDisasterFlag.exitCode())
+                    .as(withoutDisasterFlag.text())
+                    .isEqualTo(8);
+            skep().succeed("swarm", "restore", backup, "-host=one", "-disaster", "-auto-approve");
             assertThat(example.lab().nodes("one")).hasSize(1);
-            theTaskReadsItsSecretOn("one");
+            assertTaskReadsSecret("one");
 
-            skep().must("apply", "-auto-approve");
+            skep().succeed("apply", "-auto-approve");
             assertThat(example.lab().nodes("one"))
                     .hasSize(3)
                     .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
             assertThat(managerAddresses())
                     .containsExactlyInAnyOrder(
                             address("one") + ":2377", address("two") + ":2377", address("three") + ":2377");
-            assertThat(example.lab().on("two", "iptables", "-t", "nat", "-S", "OUTPUT"))
+            assertThat(example.lab().exec("two", "iptables", "-t", "nat", "-S", "OUTPUT"))
                     .noneMatch(rule -> rule.contains("skep-detour"));
-            everyTaskReadsItsSecret();
-            nothingIsLeftToDo();
+            assertAllTasksReadSecret();
+            assertPlanIsEmpty();
         } finally {
-            for (String container : taken) {
+            for (String container : addressHolders) {
                 example.lab().docker("rm", "-fv", container);
             }
         }
@@ -202,7 +208,7 @@ class DisasterTest {
     @Test
     @Order(5)
     void destroy_leaves_nothing() throws Exception {
-        skep().must("destroy", "-auto-approve");
+        skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
     }
@@ -230,52 +236,52 @@ class DisasterTest {
     /** Returns the addresses that the managers advertise to each other. */
     private List<String> managerAddresses() throws InterruptedException {
         return example.lab()
-                .on(
+                .exec(
                         "one",
                         "sh",
                         "-c",
                         "docker node inspect --format '{{.ManagerStatus.Addr}}' $(docker node ls --quiet)");
     }
 
-    private String backup() throws IOException {
+    private String backupFile() throws IOException {
         try (Stream<Path> files = Files.list(example.directory().resolve(".skep/backups"))) {
             return files.findFirst().orElseThrow().toString();
         }
     }
 
-    private void nothingIsLeftToDo() throws InterruptedException {
-        Finished plan = skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        Result plan = skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
-    private void everyTaskReadsItsSecret() throws InterruptedException {
+    private void assertAllTasksReadSecret() throws InterruptedException {
         for (String host : List.of("one", "two", "three")) {
-            theTaskReadsItsSecretOn(host);
+            assertTaskReadsSecret(host);
         }
     }
 
-    private void theTaskReadsItsSecretOn(String host) throws InterruptedException {
-        String read = "";
-        for (int second = 0; second < 60 && !read.equals("canary"); second++) {
+    private void assertTaskReadsSecret(String host) throws InterruptedException {
+        String secret = "";
+        for (int second = 0; second < 60 && !secret.equals("canary"); second++) {
             Thread.sleep(1000);
-            read = String.join(
+            secret = String.join(
                     "",
                     example.lab()
-                            .on(
+                            .exec(
                                     host,
                                     "sh",
                                     "-c",
                                     "for task in $(docker ps -q --filter name=^web); do docker exec $task cat"
                                             + " /run/secrets/db && break; done; true"));
         }
-        assertThat(read).as(host).isEqualTo("canary");
+        assertThat(secret).as(host).isEqualTo("canary");
     }
 
     private void waitForNoLeader() throws InterruptedException {
         String error = "";
         for (int second = 0; second < 90 && !error.contains("leader"); second++) {
             Thread.sleep(1000);
-            error = String.join("", example.lab().on("one", "docker", "info", "--format", "{{.Swarm.Error}}"));
+            error = String.join("", example.lab().exec("one", "docker", "info", "--format", "{{.Swarm.Error}}"));
         }
         assertThat(error).contains("leader");
     }

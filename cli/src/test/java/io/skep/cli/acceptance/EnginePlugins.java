@@ -10,7 +10,7 @@ final class EnginePlugins {
      * A Perl loop that responds to every request on {@code $server} with {@code $answer}. The engine reads only the
      * fields that it expects from a response.
      */
-    private static final String SERVING = """
+    private static final String SERVER_LOOP = """
             while ($client = $server->accept) {
                 $length = 0;
                 while (<$client>) { last if /^\\r$/; $length = $1 if /^Content-Length: (\\d+)/i }
@@ -20,7 +20,7 @@ final class EnginePlugins {
             }
             """;
 
-    private static final String SECRETS_AND_LOGS = """
+    private static final String SECRET_AND_LOG_PLUGINS_SCRIPT = """
             mkdir -p /etc/docker/plugins
             for name in vault alpha beta; do echo tcp://127.0.0.1:8999 > /etc/docker/plugins/$name.spec; done
             cat > /root/plugin <<'END'
@@ -32,7 +32,7 @@ final class EnginePlugins {
             setsid -f perl /root/plugin > /dev/null 2>&1
             """;
 
-    private static final String ADDRESSES = """
+    private static final String IPAM_PLUGINS_SCRIPT = """
             timeout 120 sh -c 'until systemctl start docker; do sleep 1; done' # a new host's systemd may not listen yet
             mkdir -p /root/pools/rootfs/usr && cd /root/pools
             cp -P /lib* rootfs
@@ -61,15 +61,15 @@ final class EnginePlugins {
      * Installs {@code vault}, {@code alpha} and {@code beta}. A swarm checks that a plugin exists before it uses it as
      * a secret or log driver.
      */
-    static void ofSecretsAndLogs(Lab lab, String host) throws InterruptedException {
-        lab.on(host, "sh", "-ec", SECRETS_AND_LOGS.replace("SERVING", SERVING));
+    static void installSecretAndLogPlugins(Lab lab, String host) throws InterruptedException {
+        lab.exec(host, "sh", "-ec", SECRET_AND_LOG_PLUGINS_SCRIPT.replace("SERVING", SERVER_LOOP));
     }
 
     /**
      * Installs the IPAM plugins {@code pools:1} and {@code pools:2}, which assign 10.99.1.0/24 and 10.99.2.0/24. A
      * swarm accepts only managed plugins for IPAM, so the host must already have an engine.
      */
-    static void ofAddresses(Lab lab, String host) throws InterruptedException {
-        lab.on(host, "sh", "-ec", ADDRESSES.replace("SERVING", SERVING));
+    static void installIpamPlugins(Lab lab, String host) throws InterruptedException {
+        lab.exec(host, "sh", "-ec", IPAM_PLUGINS_SCRIPT.replace("SERVING", SERVER_LOOP));
     }
 }

@@ -46,7 +46,7 @@ class EveryComposeFileTest {
     static void createHostWithNewestEngineAvailable() throws IOException, InterruptedException {
         LAB.removeAll();
         Files.writeString(directory.resolve("main.hcl"), HOST);
-        must("apply", "-auto-approve", "-target=host.m");
+        succeed("apply", "-auto-approve", "-target=host.m");
         LAB.offerNewerEngine("m");
     }
 
@@ -60,20 +60,20 @@ class EveryComposeFileTest {
     void a_compose_file_is_applied_and_the_second_plan_is_empty(String kind) throws Exception {
         new LocalCommand(directory, "sh", "-c", "find . -mindepth 1 -maxdepth 1 ! -name .skep -exec rm -r {} +").run();
         Files.writeString(directory.resolve("main.hcl"), HOST);
-        ComposeKinds.lay(kind, directory);
-        List<String> services = SERVICE.matcher(must("plan", "-refresh=false"))
+        ComposeKinds.copyInto(kind, directory);
+        List<String> services = SERVICE.matcher(succeed("plan", "-refresh=false"))
                 .results()
-                .map(found -> found.group(1))
+                .map(match -> match.group(1))
                 .toList();
-        withoutTasks(services);
+        scaleToZero(services);
 
-        must("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
 
         assertThat(LAB.services("m")).isNotEmpty().hasSameSizeAs(services);
-        must("plan", "-detailed-exitcode", "-concise");
+        succeed("plan", "-detailed-exitcode", "-concise");
     }
 
-    private static void withoutTasks(List<String> services) throws IOException {
+    private static void scaleToZero(List<String> services) throws IOException {
         Files.writeString(
                 directory.resolve("idle.yaml"),
                 services.stream()
@@ -90,9 +90,9 @@ class EveryComposeFileTest {
      * Runs skep in this process and expects success. Starting three hundred JVMs would take longer than the engine's
      * own work.
      */
-    private static String must(String... words) {
-        Left left = new SimulatedSkep(directory, Pace.real()).type(words);
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        return left.out();
+    private static String succeed(String... args) {
+        Left result = new SimulatedSkep(directory, Pace.real()).type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out();
     }
 }

@@ -53,19 +53,19 @@ class EveryFieldTest extends FieldScenarios {
 
     @BeforeAll
     static void createHostsWithNewestEngineAvailable() throws IOException, InterruptedException {
-        example = Example.written(FLEET, "every-field", root);
-        example.skep().must("apply", "-auto-approve", "-target=host.one", "-target=host.two");
+        example = Example.fromText(FLEET, "every-field", root);
+        example.skep().succeed("apply", "-auto-approve", "-target=host.one", "-target=host.two");
         for (String host : List.of("one", "two")) {
-            EnginePlugins.ofSecretsAndLogs(example.lab(), host);
+            EnginePlugins.installSecretAndLogPlugins(example.lab(), host);
         }
-        EnginePlugins.ofAddresses(example.lab(), "two");
+        EnginePlugins.installIpamPlugins(example.lab(), "two");
         example.lab().offerNewerEngine("one");
     }
 
     @AfterEach
     void destroySwarmAndKeepHosts() throws IOException, InterruptedException {
         Files.writeString(directory().resolve("main.hcl"), FLEET.replaceAll("swarm .*", ""));
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
     }
 
     @AfterAll
@@ -75,14 +75,14 @@ class EveryFieldTest extends FieldScenarios {
 
     @Test
     @Override
-    protected void of_a_node() throws IOException {
-        walkNode();
+    protected void node_fields_converge() throws IOException {
+        verifyNodeFields();
     }
 
     @Test
     @Override
-    protected void of_the_swarm() throws IOException, InterruptedException {
-        walkSwarm();
+    protected void swarm_fields_converge() throws IOException, InterruptedException {
+        verifySwarmFields();
     }
 
     @Override
@@ -96,27 +96,30 @@ class EveryFieldTest extends FieldScenarios {
     }
 
     @Override
-    protected String driver() {
+    protected String driverBlock() {
         return "driver \"lab\" { system = \"debian:trixie\"  with_engine = true }";
     }
 
     @Override
-    protected boolean together() {
+    protected boolean shouldBatchFields() {
         return true;
     }
 
     @Override
-    protected String fleet() {
+    protected String baseTopology() {
         return fleet;
     }
 
     @Override
-    protected Map<String, String> service() {
+    protected Map<String, String> serviceAttributes() {
         return Map.of("image", "\"web:1\"", "replicas", "0");
     }
 
-    /** Makes trixie's engine the manager for the network scenario, because 28.5 assigns networks no IPv6 subnet. */ @BeforeEach void useTrixieManagerForNetworks(TestInfo test) {
-        if (test.getDisplayName().startsWith("network_fields_converge")) { fleet = FLEET.replace("worker", "manager").replaceFirst("manager", "worker");
+    /** Makes trixie's engine the manager for the network scenario, because 28.5 assigns networks no IPv6 subnet. */
+    @BeforeEach
+    void useTrixieManagerForNetworks(TestInfo test) {
+        if (test.getDisplayName().startsWith("network_fields_converge")) {
+            fleet = FLEET.replace("worker", "manager").replaceFirst("manager", "worker");
         }
     }
 }

@@ -19,21 +19,21 @@ record Example(Path directory, String name) {
     private static final Path HOME = Path.of(System.getProperty("skep.home"));
 
     /** Copies an example, and the scripts that build its images, under {@code root}. */
-    static Example copied(String example, String name, Path root) throws IOException, InterruptedException {
-        Example copy = empty(name, root);
+    static Example copyOf(String example, String name, Path root) throws IOException, InterruptedException {
+        Example copy = createEmpty(name, root);
         copy(HOME.resolve("examples").resolve(example), copy.directory());
-        copy.edit("name = \"" + nameIn(copy.text()) + "\"", "name = \"" + name + "\"");
+        copy.edit("name = \"" + parseTopologyName(copy.text()) + "\"", "name = \"" + name + "\"");
         return copy;
     }
 
     /** Creates a topology from the given text under {@code root}. */
-    static Example written(String text, String name, Path root) throws IOException, InterruptedException {
-        Example example = empty(name, root);
+    static Example fromText(String text, String name, Path root) throws IOException, InterruptedException {
+        Example example = createEmpty(name, root);
         example.write(text);
         return example;
     }
 
-    private static Example empty(String name, Path root) throws IOException, InterruptedException {
+    private static Example createEmpty(String name, Path root) throws IOException, InterruptedException {
         new Lab(name).removeAll();
         copy(HOME.resolve("examples/images"), root.resolve("images"));
         return new Example(Files.createDirectories(root.resolve(name)), name);
@@ -43,8 +43,8 @@ record Example(Path directory, String name) {
     String text() {
         try {
             return Files.readString(directory.resolve("main.hcl"));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -58,8 +58,8 @@ record Example(Path directory, String name) {
     }
 
     /** Appends text to the topology. */
-    void add(String more) {
-        write(text() + "\n" + more);
+    void append(String addition) {
+        write(text() + "\n" + addition);
     }
 
     Skep skep() {
@@ -77,12 +77,12 @@ record Example(Path directory, String name) {
     private void write(String text) {
         try {
             Files.writeString(directory.resolve("main.hcl"), text);
-        } catch (IOException unwritable) {
-            throw new UncheckedIOException(unwritable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static String nameIn(String text) {
+    private static String parseTopologyName(String text) {
         return text.lines()
                 .filter(line -> line.strip().startsWith("name = \""))
                 .findFirst()

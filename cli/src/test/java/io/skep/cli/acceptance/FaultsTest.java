@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ class FaultsTest {
             }
             """;
 
-    private static final String FULL = """
+    private static final String FULL_DISK = """
             host "full" {
               driver "lab" { disk = "1m" }
               engine { preload = [archive.web.file] }
@@ -73,7 +73,7 @@ class FaultsTest {
             }
             """;
 
-    private static final String WALLED = """
+    private static final String FIREWALLED = """
             host "walled" {
               driver "lab" {}
             }
@@ -92,8 +92,8 @@ class FaultsTest {
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "faults", root);
-        newKey("anykey");
+        example = Example.fromText(TOPOLOGY, "faults", root);
+        generateKey("anykey");
     }
 
     @AfterAll
@@ -104,40 +104,40 @@ class FaultsTest {
     @Test
     @Order(1)
     void reports_an_unreachable_host_and_creates_the_others() throws InterruptedException {
-        example.add(UNREACHABLE);
+        example.append(UNREACHABLE);
 
-        Finished apply = example.skep().run("apply", "-auto-approve");
+        Result apply = example.skep().run("apply", "-auto-approve");
 
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(6);
+        assertThat(apply.exitCode()).as(apply.text()).isEqualTo(6);
         assertThat(apply.text()).contains("gone", "127.0.0.1:1", "refused");
         assertThat(example.lab().nodes("good")).containsEntry("good", "Ready Active Leader");
-        mended("\n" + UNREACHABLE);
+        removeAndApply("\n" + UNREACHABLE);
     }
 
     @Test
     @Order(2)
     void reports_a_full_disk_with_its_host_and_keeps_the_others_running() throws InterruptedException {
-        example.add(FULL);
+        example.append(FULL_DISK);
 
-        Finished apply = example.skep().run("apply", "-auto-approve");
+        Result apply = example.skep().run("apply", "-auto-approve");
 
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(6);
+        assertThat(apply.exitCode()).as(apply.text()).isEqualTo(6);
         assertThat(apply.text()).contains("full").containsIgnoringCase("no space left on device");
         assertThat(example.lab().services("good")).containsEntry("idle", "1/1");
-        mended("\n" + FULL);
+        removeAndApply("\n" + FULL_DISK);
         assertThat(example.lab().hosts()).containsExactly("faults-good");
     }
 
     @Test
     @Order(3)
     void reports_a_missing_image_with_the_task_error() throws InterruptedException {
-        example.add(NO_SUCH_IMAGE);
+        example.append(NO_SUCH_IMAGE);
 
-        Finished apply = example.skep().run("apply", "-auto-approve");
+        Result apply = example.skep().run("apply", "-auto-approve");
 
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(6);
+        assertThat(apply.exitCode()).as(apply.text()).isEqualTo(6);
         assertThat(apply.text()).contains("service.lost", "No such image: nowhere:1", "good");
-        mended("\n" + NO_SUCH_IMAGE);
+        removeAndApply("\n" + NO_SUCH_IMAGE);
     }
 
     @Test
@@ -146,9 +146,9 @@ class FaultsTest {
         Lab lab = example.lab();
         String key = "/etc/ssh/ssh_host_ed25519_key";
         String before = fingerprint(lab, key);
-        lab.on("good", "cp", "-a", key, "/root/key");
-        lab.on("good", "cp", "-a", key + ".pub", "/root/key.pub");
-        lab.on(
+        lab.exec("good", "cp", "-a", key, "/root/key");
+        lab.exec("good", "cp", "-a", key + ".pub", "/root/key.pub");
+        lab.exec(
                 "good",
                 "sh",
                 "-c",
@@ -156,23 +156,23 @@ class FaultsTest {
         String after = fingerprint(lab, key);
         assertThat(after).isNotEqualTo(before);
 
-        Finished apply = example.skep().run("apply", "-auto-approve");
+        Result apply = example.skep().run("apply", "-auto-approve");
 
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(1);
+        assertThat(apply.exitCode()).as(apply.text()).isEqualTo(1);
         assertThat(apply.text()).contains("good", before, after);
-        lab.on(
+        lab.exec(
                 "good",
                 "sh",
                 "-c",
                 "mv /root/key " + key + " && mv /root/key.pub " + key + ".pub && systemctl restart ssh");
-        nothingToDo();
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(5)
     void reports_an_ssh_key_that_the_host_rejects() throws IOException, InterruptedException {
-        newKey("wrong");
-        Example other = Example.written(
+        generateKey("wrong");
+        Example other = Example.fromText(
                 """
                 host "same" {
                   driver "generic" {
@@ -189,9 +189,9 @@ class FaultsTest {
                 "wrong-key",
                 root);
 
-        Finished apply = other.skep().run("apply", "-auto-approve");
+        Result apply = other.skep().run("apply", "-auto-approve");
 
-        assertThat(apply.exit()).as(apply.text()).isIn(1, 6);
+        assertThat(apply.exitCode()).as(apply.text()).isIn(1, 6);
         assertThat(apply.text())
                 .contains(
                         "same",
@@ -202,60 +202,62 @@ class FaultsTest {
     @Test
     @Order(6)
     void preflight_reports_a_blocked_port_before_changing_the_joining_host() throws InterruptedException {
-        String joining = WALLED.replace("{}\n}", "{}\n  engine {}\n  swarm { role = \"worker\" }\n}");
+        String joining = FIREWALLED.replace("{}\n}", "{}\n  engine {}\n  swarm { role = \"worker\" }\n}");
         List<String> rule = List.of("INPUT", "-p", "udp", "--dport", "7946", "-j", "DROP");
-        example.add(WALLED);
-        example.skep().must("apply", "-auto-approve");
+        example.append(FIREWALLED);
+        example.skep().succeed("apply", "-auto-approve");
         iptables("-I", rule);
-        example.edit(WALLED, joining);
+        example.edit(FIREWALLED, joining);
 
-        Finished apply = example.skep().run("apply", "-auto-approve");
+        Result apply = example.skep().run("apply", "-auto-approve");
 
         iptables("-D", rule);
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(8);
+        assertThat(apply.exitCode()).as(apply.text()).isEqualTo(8);
         assertThat(apply.text())
                 .contains("Error: good: 7946/udp is unreachable from walled", "iptables -L INPUT", "the error above")
                 .doesNotContain("Error: walled");
-        assertThat(example.lab().on("walled", "sh", "-c", "command -v dockerd || echo none"))
+        assertThat(example.lab().exec("walled", "sh", "-c", "command -v dockerd || echo none"))
                 .containsExactly("none");
-        mended("\n" + joining);
+        removeAndApply("\n" + joining);
     }
 
-    private void iptables(String act, List<String> rule) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of("iptables", act));
-        words.addAll(rule);
-        example.lab().on("good", words.toArray(String[]::new));
+    private void iptables(String action, List<String> rule) throws InterruptedException {
+        List<String> args = new ArrayList<>(List.of("iptables", action));
+        args.addAll(rule);
+        example.lab().exec("good", args.toArray(String[]::new));
     }
 
     @Test
     @Order(7)
     void destroy_succeeds_after_all_failures() throws InterruptedException {
-        example.skep().must("destroy", "-auto-approve");
+        example.skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.lab().networks()).isEmpty();
     }
 
-    private static void newKey(String name) throws InterruptedException {
+    private static void generateKey(String name) throws InterruptedException {
         String file = root.resolve(name).toString();
         assertThat(new LocalCommand(root, "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file)
                         .run()
-                        .exit())
+                        .exitCode())
                 .isZero();
     }
 
     private static String fingerprint(Lab lab, String key) throws InterruptedException {
-        return lab.on("good", "ssh-keygen", "-l", "-f", key + ".pub").getFirst().split(" ", -1)[1];
+        return lab.exec("good", "ssh-keygen", "-l", "-f", key + ".pub")
+                .getFirst()
+                .split(" ", -1)[1];
     }
 
-    private void mended(String piece) throws InterruptedException {
-        example.edit(piece, "");
-        example.skep().must("apply", "-auto-approve");
-        nothingToDo();
+    private void removeAndApply(String block) throws InterruptedException {
+        example.edit(block, "");
+        example.skep().succeed("apply", "-auto-approve");
+        assertPlanIsEmpty();
     }
 
-    private void nothingToDo() throws InterruptedException {
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 }

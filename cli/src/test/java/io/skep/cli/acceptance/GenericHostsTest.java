@@ -46,11 +46,11 @@ class GenericHostsTest {
 
     @Test
     void creates_and_destroys_a_swarm_on_existing_hosts_and_keeps_the_hosts() throws IOException, InterruptedException {
-        machines = Example.written(MACHINES, "machines", root);
-        machines.skep().must("apply", "-auto-approve");
+        machines = Example.fromText(MACHINES, "machines", root);
+        machines.skep().succeed("apply", "-auto-approve");
         Lab lab = machines.lab();
         assertGenericExamplePlansAndReportsMissingKey();
-        Example stack = Example.copied("docker-full-stack", "stack-on-machines", root);
+        Example stack = Example.copyOf("docker-full-stack", "stack-on-machines", root);
         List<String> addresses = new ArrayList<>();
         for (String name : List.of("bravo", "charlie", "delta", "echo")) {
             addresses.add(name + " = \"" + lab.address(name) + "\"");
@@ -67,34 +67,37 @@ class GenericHostsTest {
                 "SKEP_VAR_addresses",
                 "{ " + String.join(", ", addresses) + " }"));
 
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
         assertThat(lab.nodes("bravo").keySet()).isEqualTo(new TreeSet<>(List.of("bravo", "charlie", "delta", "echo")));
         assertThat(lab.services("bravo")).containsEntry("hello-global", "4/4").containsEntry("redis", "4/4");
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exitCode()).isZero();
 
-        skep.must("destroy", "-auto-approve");
+        skep.succeed("destroy", "-auto-approve");
 
         for (String name : List.of("bravo", "charlie", "delta", "echo")) {
-            assertThat(lab.on(name, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}"))
+            assertThat(lab.exec(name, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}"))
                     .as("%s still exists, has an engine and is not in a swarm", name)
                     .containsExactly("inactive");
         }
-        machines.skep().must("destroy", "-auto-approve");
+        machines.skep().succeed("destroy", "-auto-approve");
         assertThat(lab.hosts()).isEmpty();
     }
 
     private void assertGenericExamplePlansAndReportsMissingKey() throws IOException, InterruptedException {
-        Skep skep = Example.copied("generic", "smallest", root)
+        Skep skep = Example.copyOf("generic", "smallest", root)
                 .skep(Map.of(
                         "SKEP_VAR_manager", machines.lab().address("delta"),
                         "SKEP_VAR_workers", "{}",
                         "SKEP_VAR_known_hosts",
-                                machines.directory().resolve(".skep/known_hosts").toString()));
+                                machines.directory()
+                                        .resolve(".skep/known_hosts")
+                                        .toString()));
 
-        assertThat(skep.must("plan", "-var", "key=" + machines.directory().resolve(".skep/keys/lab_ed25519")))
+        assertThat(skep.succeed("plan", "-var", "key=" + machines.directory().resolve(".skep/keys/lab_ed25519")))
                 .contains("node.alpha will be created");
         assertThat(skep.run("apply", "-auto-approve", "-var", "key=lost").text())
-                .contains("the key file").containsIgnoringWhitespaces("lost does not exist or is not readable");
+                .contains("the key file")
+                .containsIgnoringWhitespaces("lost does not exist or is not readable");
     }
 }

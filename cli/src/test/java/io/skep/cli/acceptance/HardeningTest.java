@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,28 +70,34 @@ class HardeningTest {
 
     @Test
     void a_hardened_host_passes_the_configured_controls_and_its_swarm_works() throws Exception {
-        example = Example.written(TOPOLOGY, "hardening", root);
-        example.skep().must("apply", "-auto-approve");
+        example = Example.fromText(TOPOLOGY, "hardening", root);
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
         assertThat(example.lab().services("hard")).containsEntry("web", "2/2");
-        Finished audit = example.skep().run("audit");
-        assertThat(audit.exit()).as(audit.text()).isEqualTo(1);
-        List<String> hard =
+        Result audit = example.skep().run("audit");
+        assertThat(audit.exitCode()).as(audit.text()).isEqualTo(1);
+        List<String> hardenedLines =
                 lines(audit).takeWhile(line -> !line.startsWith("hard: ")).toList();
-        List<String> plain =
+        List<String> plainLines =
                 lines(audit).dropWhile(line -> !line.startsWith("hard: ")).toList();
-        for (String item : List.of("2.2", "2.3", "2.14", "2.16", "5.26")) {
-            assertThat(verdict(hard, item)).as("%s in%n%s", item, audit.text()).isEqualTo("pass");
+        for (String control : List.of("2.2", "2.3", "2.14", "2.16", "5.26")) {
+            assertThat(verdict(hardenedLines, control))
+                    .as("%s in%n%s", control, audit.text())
+                    .isEqualTo("pass");
         }
-        for (String item : List.of("2.7", "3.9", "3.10", "3.11", "3.12", "3.13", "3.14", "3.17", "3.18")) {
-            assertThat(verdict(hard, item)).as("%s in%n%s", item, audit.text()).isEqualTo("pass");
+        for (String control : List.of("2.7", "3.9", "3.10", "3.11", "3.12", "3.13", "3.14", "3.17", "3.18")) {
+            assertThat(verdict(hardenedLines, control))
+                    .as("%s in%n%s", control, audit.text())
+                    .isEqualTo("pass");
         }
-        for (String item : List.of("2.2", "2.14", "2.16", "5.26")) {
-            assertThat(verdict(plain, item)).as("%s in%n%s", item, audit.text()).isEqualTo("fail");
+        for (String control : List.of("2.2", "2.14", "2.16", "5.26")) {
+            assertThat(verdict(plainLines, control))
+                    .as("%s in%n%s", control, audit.text())
+                    .isEqualTo("fail");
         }
         assertThat(example.lab()
-                        .on(
+                        .exec(
                                 "hard",
                                 "sh",
                                 "-c",
@@ -99,13 +105,13 @@ class HardeningTest {
                 .containsExactly("NoNewPrivs:\t1");
     }
 
-    private static Stream<String> lines(Finished audit) {
+    private static Stream<String> lines(Result audit) {
         return audit.text().lines();
     }
 
-    private static String verdict(List<String> lines, String item) {
+    private static String verdict(List<String> lines, String control) {
         return lines.stream()
-                .filter(line -> line.startsWith(item + " "))
+                .filter(line -> line.startsWith(control + " "))
                 .map(line -> line.split(" +", 3)[1])
                 .findFirst()
                 .orElse("missing");

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class InstallFromCloneTest {
     @Test
     void a_checkout_runs_the_quickstart_and_installs_a_skep_that_outlives_it()
             throws IOException, InterruptedException {
-        Shell shell = cloned();
+        Shell shell = cloneRepository();
         Lab lab = new Lab("first-command");
         lab.removeAll();
         try {
@@ -59,21 +59,20 @@ class InstallFromCloneTest {
     }
 
     @Test
-    void rejects_a_prefix_with_another_skep_program_before_building()
-            throws IOException, InterruptedException {
-        Shell shell = cloned();
+    void rejects_a_prefix_with_another_skep_program_before_building() throws IOException, InterruptedException {
+        Shell shell = cloneRepository();
         Path other = Files.writeString(
                 Files.createDirectories(root.resolve("taken/bin")).resolve("skep"), "mine");
 
-        Finished refused = shell.run("'my clone/dev' install taken");
+        Result refused = shell.run("'my clone/dev' install taken");
 
-        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.text()).contains(other + " exists");
         assertThat(other).hasContent("mine");
         assertThat(root.resolve("my clone/cli/target")).doesNotExist();
     }
 
-    private Shell cloned() throws InterruptedException {
+    private Shell cloneRepository() throws InterruptedException {
         Shell shell = new Shell(root, Map.of("ORIGIN", System.getProperty("skep.home")));
         shell.succeed("git clone -q \"file://$ORIGIN\" 'my clone'");
         return shell;

@@ -11,39 +11,45 @@ import java.io.IOException;
 record InstanceHosts(Lab lab) {
 
     /** The VPC's address range. All of 198.18.0.0/15 is reserved for testing and is never routed on the internet. */
-    static final String INSIDE = "198.19.0.0/16";
+    static final String PRIVATE_CIDR = "198.19.0.0/16";
 
     /** The range of public addresses. */
-    static final String OUTSIDE = "198.18.0.0/16";
+    static final String PUBLIC_CIDR = "198.18.0.0/16";
 
-    private static final String INSTANCE = "io.skep.test.instance";
+    private static final String INSTANCE_LABEL = "io.skep.test.instance";
 
-    void makeNetworks() throws InterruptedException {
-        lab.docker("network", "create", "--label", mark(), "--subnet", INSIDE, network("inside"));
-        lab.docker("network", "create", "--label", mark(), "--subnet", OUTSIDE, network("outside"));
+    void createNetworks() throws InterruptedException {
+        lab.docker("network", "create", "--label", topologyLabel(), "--subnet", PRIVATE_CIDR, network("inside"));
+        lab.docker("network", "create", "--label", topologyLabel(), "--subnet", PUBLIC_CIDR, network("outside"));
     }
 
     /** Starts the host of an instance. */
-    void start(String instance, String inside, String outside, FirstStart first)
+    void start(String instance, String privateAddress, String publicAddress, FakeCloudInit cloudInit)
             throws IOException, InterruptedException {
-        String name = first.container(
-                lab, "--label", INSTANCE + "=" + instance, "--network", network("inside"), "--ip", inside);
-        lab.docker("network", "connect", "--ip", outside, network("outside"), name);
+        String name = cloudInit.createContainer(
+                lab,
+                "--label",
+                INSTANCE_LABEL + "=" + instance,
+                "--network",
+                network("inside"),
+                "--ip",
+                privateAddress);
+        lab.docker("network", "connect", "--ip", publicAddress, network("outside"), name);
         lab.docker("start", name);
     }
 
     /** Removes the host of an instance, with its disks. */
     void remove(String instance) throws InterruptedException {
-        for (String host : lab.docker("ps", "-aq", "--filter", "label=" + INSTANCE + "=" + instance)) {
+        for (String host : lab.docker("ps", "-aq", "--filter", "label=" + INSTANCE_LABEL + "=" + instance)) {
             lab.docker("rm", "-fv", host);
         }
     }
 
-    private String mark() {
+    private String topologyLabel() {
         return "io.skep.topology=" + lab.topology();
     }
 
-    private String network(String side) {
-        return lab.topology() + "-" + side;
+    private String network(String suffix) {
+        return lab.topology() + "-" + suffix;
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,9 +55,9 @@ class JdkSetupTest {
 
     @Test
     void never_unpacks_a_download_with_the_wrong_checksum() throws InterruptedException {
-        Finished refused = shell.run(INSTALL);
+        Result refused = shell.run(INSTALL);
 
-        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.text()).contains("conda-forge", "checksum", "Nothing was installed");
         assertThat(root.resolve("calls")).content().doesNotContain("unpacked", "install");
         assertThat(root.resolve("cache/skep/jdk")).isEmptyDirectory();
@@ -65,23 +65,23 @@ class JdkSetupTest {
 
     @Test
     void a_jdk_in_the_cache_is_not_downloaded_again() throws InterruptedException {
-        String printed = shell.succeed("""
+        String output = shell.succeed("""
                 jdk=$("$CHECKOUT/bin/jdk.sh" --cached)
                 mkdir -p "$jdk/bin"
                 echo 'JAVA_VERSION="25.0.2"' > "$jdk/release"
                 cp bin/zstd "$jdk/bin/javac"
                 """ + INSTALL);
 
-        assertThat(printed).startsWith("JDK: " + root.resolve("cache/skep/jdk/openjdk-25"));
+        assertThat(output).startsWith("JDK: " + root.resolve("cache/skep/jdk/openjdk-25"));
     }
 
     @Test
     void prints_instructions_on_a_platform_without_a_pinned_jdk() throws IOException, InterruptedException {
         programs.script("uname", "echo Darwin arm64");
 
-        Finished refused = shell.run(INSTALL);
+        Result refused = shell.run(INSTALL);
 
-        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.text()).contains("Install a JDK 25 and set JAVA_HOME");
     }
 }

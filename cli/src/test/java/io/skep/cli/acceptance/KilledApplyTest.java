@@ -2,8 +2,8 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
-import io.skep.cli.acceptance.LocalCommand.Running;
+import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KilledApplyTest {
 
-    private static final int LINES_TOLD = 40;
+    private static final int TAIL_LINES = 40;
     private static final String SECOND_MANAGER_JOINS = "node.m[1]: Join ";
 
     private static final String TOPOLOGY = """
@@ -80,12 +80,12 @@ class KilledApplyTest {
     private static Path root;
 
     private Example example;
-    private long wholeApplyMillis;
-    private String bare = "m0";
+    private long fullApplyMillis;
+    private String hostWithoutEngine = "m0";
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "killed", root);
+        example = Example.fromText(TOPOLOGY, "killed", root);
     }
 
     @AfterAll
@@ -95,11 +95,11 @@ class KilledApplyTest {
 
     @Test
     void a_second_apply_converges_after_a_kill_while_nodes_join() throws InterruptedException {
-        Running apply = skep().start("apply", "-auto-approve");
+        RunningProcess apply = skep().start("apply", "-auto-approve");
         try {
             while (!apply.text().contains(SECOND_MANAGER_JOINS)) {
                 assertThat(apply.process().waitFor(20, TimeUnit.MILLISECONDS))
-                        .as("the apply ended before that join:%n%s", end(apply.text()))
+                        .as("the apply ended before that join:%n%s", tail(apply.text()))
                         .isFalse();
             }
         } finally {
@@ -107,81 +107,83 @@ class KilledApplyTest {
         }
 
         assertThat(apply.text()).doesNotContain("Apply complete");
-        applyAgain("was killed; its last output was:\n" + end(apply.text()));
+        applyAgain("was killed; its last output was:\n" + tail(apply.text()));
     }
 
     @RepeatedTest(13)
     @Tag("slow")
     @Tag("kills")
     void a_second_apply_converges_wherever_the_first_was_killed() throws InterruptedException {
-        if (wholeApplyMillis == 0) {
+        if (fullApplyMillis == 0) {
             timeAnUninterruptedApply();
         }
-        bare = bare.equals("m0") ? "w0" : "m0";
-        applyAgain(killed());
+        hostWithoutEngine = hostWithoutEngine.equals("m0") ? "w0" : "m0";
+        applyAgain(killApplyAtRandomTime());
     }
 
     /** Measures a complete apply, so that the kills can be spread over its whole duration. */
     private void timeAnUninterruptedApply() throws InterruptedException {
-        long begun = System.nanoTime();
-        skep().must("apply", "-auto-approve");
-        wholeApplyMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+        long startNanos = System.nanoTime();
+        skep().succeed("apply", "-auto-approve");
+        fullApplyMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         assertConverged("an uninterrupted apply");
-        skep().must("destroy", "-auto-approve");
+        skep().succeed("destroy", "-auto-approve");
     }
 
-    private void applyAgain(String killed) throws InterruptedException {
-        Finished second = skep().run("apply", "-auto-approve");
-        assertThat(second.exit())
-                .as("the second apply's last output was:%n%s%nthe first %s", end(second.text()), killed)
+    private void applyAgain(String description) throws InterruptedException {
+        Result second = skep().run("apply", "-auto-approve");
+        assertThat(second.exitCode())
+                .as("the second apply's last output was:%n%s%nthe first %s", tail(second.text()), description)
                 .isZero();
-        assertConverged(killed);
+        assertConverged(description);
 
-        skep().must("destroy", "-auto-approve");
-        assertThat(example.lab().hosts()).as(killed).isEmpty();
-        assertThat(example.lab().networks()).as(killed).isEmpty();
+        skep().succeed("destroy", "-auto-approve");
+        assertThat(example.lab().hosts()).as(description).isEmpty();
+        assertThat(example.lab().networks()).as(description).isEmpty();
     }
 
     private Skep skep() {
-        return example.skep(Map.of("SKEP_VAR_bare", bare));
+        return example.skep(Map.of("SKEP_VAR_bare", hostWithoutEngine));
     }
 
     /**
      * Kills an apply at a random time, and returns a description of the kill. The apply must not have failed by then.
      */
-    private String killed() throws InterruptedException {
-        long moment = 300 + (long) (random.nextDouble() * wholeApplyMillis);
-        Running apply = skep().start("apply", "-auto-approve");
-        boolean ended = apply.process().waitFor(moment, TimeUnit.MILLISECONDS);
+    private String killApplyAtRandomTime() throws InterruptedException {
+        long delayMillis = 300 + (long) (random.nextDouble() * fullApplyMillis);
+        RunningProcess apply = skep().start("apply", "-auto-approve");
+        boolean exited = apply.process().waitFor(delayMillis, TimeUnit.MILLISECONDS);
         apply.process().destroyForcibly().waitFor();
-        String killed = "was killed after %d of about %d ms%s; its last output was:%n%s"
-                .formatted(moment, wholeApplyMillis, ended ? " (it had already exited)" : "", end(apply.text()));
-        if (ended) {
-            assertThat(apply.process().exitValue()).as(killed).isZero();
+        String description = "was killed after %d of about %d ms%s; its last output was:%n%s"
+                .formatted(delayMillis, fullApplyMillis, exited ? " (it had already exited)" : "", tail(apply.text()));
+        if (exited) {
+            assertThat(apply.process().exitValue()).as(description).isZero();
         }
-        return killed;
+        return description;
     }
 
     /** Returns the last lines of the output, which show the progress. The plan before them is long. */
-    private static String end(String text) {
+    private static String tail(String text) {
         List<String> lines = text.lines().toList();
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_TOLD), lines.size()));
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
     }
 
-    private void assertConverged(String killed) throws InterruptedException {
+    private void assertConverged(String description) throws InterruptedException {
         Lab lab = example.lab();
         List<String> names = List.of("m0", "m1", "m2", "w0", "w1");
         assertThat(lab.hosts())
-                .as(killed)
+                .as(description)
                 .containsExactlyInAnyOrderElementsOf(
                         names.stream().map(name -> "killed-" + name).toList());
         Map<String, String> nodes = lab.nodes("m0");
-        assertThat(nodes.keySet()).as(killed).isEqualTo(new TreeSet<>(names));
-        assertThat(nodes.values()).as(killed).allMatch(node -> node.startsWith("Ready Active"));
+        assertThat(nodes.keySet()).as(description).isEqualTo(new TreeSet<>(names));
+        assertThat(nodes.values()).as(description).allMatch(node -> node.startsWith("Ready Active"));
         assertThat(nodes.values().stream().filter(node -> node.matches("Ready Active (Leader|Reachable)")))
-                .as(killed)
+                .as(description)
                 .hasSize(3);
-        assertThat(lab.services("m0")).as(killed).isEqualTo(new TreeMap<>(Map.of("idle", "5/5")));
-        assertThat(skep().run("plan", "-detailed-exitcode").exit()).as(killed).isZero();
+        assertThat(lab.services("m0")).as(description).isEqualTo(new TreeMap<>(Map.of("idle", "5/5")));
+        assertThat(skep().run("plan", "-detailed-exitcode").exitCode())
+                .as(description)
+                .isZero();
     }
 }

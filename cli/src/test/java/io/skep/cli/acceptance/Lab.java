@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,21 +20,21 @@ import java.util.concurrent.Callable;
 record Lab(String topology) {
 
     /** Runs the Docker CLI against this machine's engine, and returns the non-blank output lines. */
-    List<String> docker(String... words) throws InterruptedException {
-        List<String> all = new ArrayList<>(List.of("docker"));
-        all.addAll(List.of(words));
-        Finished finished = new LocalCommand(Path.of("/"), java.util.Map.of(), all).run();
-        assertThat(finished.exit())
-                .as("%s printed:%n%s", String.join(" ", all), finished.text())
+    List<String> docker(String... args) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of("docker"));
+        command.addAll(List.of(args));
+        Result result = new LocalCommand(Path.of("/"), java.util.Map.of(), command).run();
+        assertThat(result.exitCode())
+                .as("%s printed:%n%s", String.join(" ", command), result.text())
                 .isZero();
-        return finished.text().lines().filter(line -> !line.isBlank()).toList();
+        return result.text().lines().filter(line -> !line.isBlank()).toList();
     }
 
     /** Runs a command as root on a host, bypassing skep, and returns the non-blank output lines. */
-    List<String> on(String host, String... words) throws InterruptedException {
-        List<String> all = new ArrayList<>(List.of("exec", topology + "-" + host));
-        all.addAll(List.of(words));
-        return docker(all.toArray(String[]::new));
+    List<String> exec(String host, String... args) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of("exec", topology + "-" + host));
+        command.addAll(List.of(args));
+        return docker(command.toArray(String[]::new));
     }
 
     /** Returns the names of the containers that are hosts of this topology. */
@@ -58,7 +58,7 @@ record Lab(String topology) {
     }
 
     /** Returns all volumes of this machine's engine. */
-    List<String> everyVolume() throws InterruptedException {
+    List<String> allVolumes() throws InterruptedException {
         return docker("volume", "ls", "-q");
     }
 
@@ -80,16 +80,16 @@ record Lab(String topology) {
         }
         TreeMap<String, String> nodes = new TreeMap<>();
         for (String line : lines) {
-            String[] words = line.strip().split(" ", 2);
-            assertThat(nodes.put(words[0], words[1]))
-                    .as("two nodes are named %s: %s", words[0], lines)
+            String[] fields = line.strip().split(" ", 2);
+            assertThat(nodes.put(fields[0], fields[1]))
+                    .as("two nodes are named %s: %s", fields[0], lines)
                     .isNull();
         }
         return nodes;
     }
 
     private List<String> nodeLines(String manager) throws InterruptedException {
-        return on(
+        return exec(
                 manager,
                 "docker",
                 "node",
@@ -101,9 +101,9 @@ record Lab(String topology) {
     /** Returns the replicas of each service, such as {@code 2/2}, by name, as reported by a manager. */
     SortedMap<String, String> services(String manager) throws InterruptedException {
         TreeMap<String, String> services = new TreeMap<>();
-        for (String line : on(manager, "docker", "service", "ls", "--format", "{{.Name}} {{.Replicas}}")) {
-            String[] words = line.strip().split(" ", 2);
-            services.put(words[0], words[1]);
+        for (String line : exec(manager, "docker", "service", "ls", "--format", "{{.Name}} {{.Replicas}}")) {
+            String[] fields = line.strip().split(" ", 2);
+            services.put(fields[0], fields[1]);
         }
         return services;
     }
@@ -112,33 +112,33 @@ record Lab(String topology) {
      * Waits up to a minute for a service to reach the expected replicas, and returns the last value. The swarm starts
      * some tasks on its own.
      */
-    String replicasWithinAMinute(String manager, String service, String expected) throws InterruptedException {
-        String now = services(manager).getOrDefault(service, "");
-        for (int second = 0; second < 60 && !now.equals(expected); second++) {
+    String awaitReplicas(String manager, String service, String expected) throws InterruptedException {
+        String replicas = services(manager).getOrDefault(service, "");
+        for (int second = 0; second < 60 && !replicas.equals(expected); second++) {
             Thread.sleep(1000);
-            now = services(manager).getOrDefault(service, "");
+            replicas = services(manager).getOrDefault(service, "");
         }
-        return now;
+        return replicas;
     }
 
     /**
      * Polls a condition for up to a minute until it is true. A poll that fails an assertion, for example because a
      * container was just removed, is retried.
      */
-    static void withinAMinute(String what, Callable<Boolean> look) throws Exception {
-        AssertionError failed = new AssertionError("condition not met within a minute: " + what);
-        Instant end = Instant.now().plusSeconds(60);
-        while (Instant.now().isBefore(end)) {
+    static void await(String description, Callable<Boolean> condition) throws Exception {
+        AssertionError failure = new AssertionError("condition not met within a minute: " + description);
+        Instant deadline = Instant.now().plusSeconds(60);
+        while (Instant.now().isBefore(deadline)) {
             try {
-                if (look.call()) {
+                if (condition.call()) {
                     return;
                 }
-            } catch (AssertionError gone) {
-                failed = new AssertionError("condition not met within a minute: " + what, gone);
+            } catch (AssertionError e) {
+                failure = new AssertionError("condition not met within a minute: " + description, e);
             }
             Thread.sleep(500);
         }
-        throw failed;
+        throw failure;
     }
 
     /**
@@ -146,7 +146,7 @@ record Lab(String topology) {
      * version, such as {@code 28.5}.
      */
     String offerNewerEngine(String host) throws InterruptedException {
-        on(
+        exec(
                 host,
                 "sh",
                 "-c",
@@ -155,7 +155,7 @@ record Lab(String topology) {
                         + " && printf 'Package: *\\nPin: release a=unstable\\nPin-Priority: 100\\n\\n"
                         + "Package: docker.io docker-cli containerd runc\\nPin: release a=unstable\\n"
                         + "Pin-Priority: 500\\n' > /etc/apt/preferences.d/sid && apt-get -q update");
-        String newest = on(host, "apt-cache", "madison", "docker.io").getFirst();
+        String newest = exec(host, "apt-cache", "madison", "docker.io").getFirst();
         return newest.replaceFirst("^[^|]*\\| *(\\d+\\.\\d+).*", "$1");
     }
 
@@ -174,13 +174,13 @@ record Lab(String topology) {
      * version.
      */
     List<String> objectVersions(String manager) throws InterruptedException {
-        List<String> versions = new ArrayList<>(on(
+        List<String> versions = new ArrayList<>(exec(
                 manager,
                 "sh",
                 "-c",
                 "docker service inspect --format '{{.Spec.Name}} {{.Version.Index}}' $(docker service ls -q)"));
         versions.addAll(
-                on(manager, "docker", "network", "ls", "--filter", "scope=swarm", "--format", "{{.Name}} {{.ID}}"));
+                exec(manager, "docker", "network", "ls", "--filter", "scope=swarm", "--format", "{{.Name}} {{.ID}}"));
         return versions;
     }
 

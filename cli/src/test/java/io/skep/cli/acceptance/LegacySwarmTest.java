@@ -43,7 +43,7 @@ class LegacySwarmTest {
               discovery = "token://117c8d19ba140d7ba3259aae9012e22f"
             }""";
 
-    private static final String STAND_IN = """
+    private static final String BUILD_STUB_IMAGE_SCRIPT = """
             docker create --name base web:1
             docker commit -c 'ENTRYPOINT ["sh", "-c", "for word; do case $word in --tls*=/*) test -r ${word#*=} || exit 1;; esac; done; \
             trap exit TERM; sleep 100000 & wait", "swarm"]' base swarm:1.2.9
@@ -62,45 +62,45 @@ class LegacySwarmTest {
 
     @Test
     void creates_lists_and_repairs_a_legacy_swarm_and_migrates_it_to_swarm_mode() throws Exception {
-        Example example = Example.written(TOPOLOGY, "legacy", root);
+        Example example = Example.fromText(TOPOLOGY, "legacy", root);
         Skep skep = example.skep();
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
         for (String host : List.of("master", "node")) {
-            lab.on(host, "sh", "-ec", STAND_IN);
+            lab.exec(host, "sh", "-ec", BUILD_STUB_IMAGE_SCRIPT);
         }
 
         example.edit("# its part", LEGACY);
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
-        assertThat(running("master")).containsExactlyInAnyOrder("swarm-agent", "swarm-agent-master");
-        assertThat(running("node")).containsExactly("swarm-agent");
-        assertThat(told("master", "swarm-agent-master"))
+        assertThat(runningContainers("master")).containsExactlyInAnyOrder("swarm-agent", "swarm-agent-master");
+        assertThat(runningContainers("node")).containsExactly("swarm-agent");
+        assertThat(containerArgs("master", "swarm-agent-master"))
                 .contains("manage --tlsverify", "--strategy spread", "token://117c");
-        assertThat(told("node", "swarm-agent"))
+        assertThat(containerArgs("node", "swarm-agent"))
                 .contains("join --advertise " + lab.address("node") + ":2376", "token://117c");
-        assertThat(lab.on("master", "docker", "port", "swarm-agent-master")).contains("3376/tcp -> 0.0.0.0:3376");
-        assertThat(skep.must("status")).containsIgnoringCase("legacy").contains("master", "node");
-        skep.must("plan", "-detailed-exitcode");
+        assertThat(lab.exec("master", "docker", "port", "swarm-agent-master")).contains("3376/tcp -> 0.0.0.0:3376");
+        assertThat(skep.succeed("status")).containsIgnoringCase("legacy").contains("master", "node");
+        skep.succeed("plan", "-detailed-exitcode");
 
-        lab.on("node", "docker", "rm", "-f", "swarm-agent");
-        skep.must("apply", "-auto-approve");
-        assertThat(running("node")).containsExactly("swarm-agent");
+        lab.exec("node", "docker", "rm", "-f", "swarm-agent");
+        skep.succeed("apply", "-auto-approve");
+        assertThat(runningContainers("node")).containsExactly("swarm-agent");
 
         example.edit(LEGACY, "swarm { role = each.value }");
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
         assertThat(lab.nodes("master")).isEqualTo(Map.of("master", "Ready Active Leader", "node", "Ready Active"));
-        assertThat(lab.on("master", "docker", "ps", "-aq")).isEmpty();
-        assertThat(lab.on("node", "docker", "ps", "-aq")).isEmpty();
-        skep.must("plan", "-detailed-exitcode");
+        assertThat(lab.exec("master", "docker", "ps", "-aq")).isEmpty();
+        assertThat(lab.exec("node", "docker", "ps", "-aq")).isEmpty();
+        skep.succeed("plan", "-detailed-exitcode");
     }
 
-    private List<String> running(String host) throws InterruptedException {
-        return lab.on(host, "docker", "ps", "--filter", "status=running", "--format", "{{.Names}}");
+    private List<String> runningContainers(String host) throws InterruptedException {
+        return lab.exec(host, "docker", "ps", "--filter", "status=running", "--format", "{{.Names}}");
     }
 
-    private String told(String host, String container) throws InterruptedException {
-        return lab.on(host, "docker", "inspect", "--format", "{{join .Config.Cmd \" \"}}", container)
+    private String containerArgs(String host, String container) throws InterruptedException {
+        return lab.exec(host, "docker", "inspect", "--format", "{{join .Config.Cmd \" \"}}", container)
                 .getFirst();
     }
 }

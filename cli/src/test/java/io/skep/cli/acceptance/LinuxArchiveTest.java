@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,12 +77,12 @@ class LinuxArchiveTest extends PackageContract {
                     """.formatted(
                             server.getAddress().getPort()));
 
-            Finished untrusted = shell.run("skep state list");
-            Finished trusted = shell.run("SSL_CERT_FILE=ca.pem skep state list");
+            Result untrusted = shell.run("skep state list");
+            Result trusted = shell.run("SSL_CERT_FILE=ca.pem skep state list");
 
-            assertThat(untrusted.exit()).as(untrusted.text()).isEqualTo(1);
+            assertThat(untrusted.exitCode()).as(untrusted.text()).isEqualTo(1);
             assertThat(untrusted.text()).contains("certification path");
-            assertThat(trusted.exit()).as(trusted.text()).isZero();
+            assertThat(trusted.exitCode()).as(trusted.text()).isZero();
             assertThat(shell.succeed("ls \"$INSTALLATION/runtime/lib/security\""))
                     .doesNotContain("cacerts");
         } finally {

@@ -13,55 +13,55 @@ import java.util.concurrent.TimeUnit;
  * A program to run on this machine, either to completion or in the background. Its output goes to a file, so it never
  * blocks on a full pipe.
  */
-record LocalCommand(Path directory, Map<String, String> environment, List<String> words) {
+record LocalCommand(Path directory, Map<String, String> environment, List<String> args) {
 
     /** The result of a finished program. {@code text} is its standard output and standard error, interleaved. */
-    record Finished(int exit, String text) {}
+    record Result(int exitCode, String text) {}
 
     /** A running program, which appends to the file {@code output}. */
-    record Running(Process process, Path output) {
+    record RunningProcess(Process process, Path output) {
 
         /** Waits up to twenty minutes for the program to exit. */
-        Finished finished() throws InterruptedException {
+        Result await() throws InterruptedException {
             if (!process.waitFor(20, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
                 throw new AssertionError("still running after twenty minutes:\n" + text());
             }
-            return new Finished(process.exitValue(), text());
+            return new Result(process.exitValue(), text());
         }
 
         /** Returns everything printed so far. */
         String text() {
             try {
                 return Files.readString(output, StandardCharsets.UTF_8);
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException(unreadable);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }
 
-    LocalCommand(Path directory, String... words) {
-        this(directory, Map.of(), List.of(words));
+    LocalCommand(Path directory, String... args) {
+        this(directory, Map.of(), List.of(args));
     }
 
-    Running started() {
+    RunningProcess start() {
         try {
             Path output = Files.createTempFile("skep-acceptance", ".out");
             output.toFile().deleteOnExit();
-            ProcessBuilder builder = new ProcessBuilder(words)
+            ProcessBuilder builder = new ProcessBuilder(args)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectOutput(output.toFile());
             builder.environment().putAll(environment);
-            return new Running(builder.start(), output);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return new RunningProcess(builder.start(), output);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    Finished run() throws InterruptedException {
-        return started().finished();
+    Result run() throws InterruptedException {
+        return start().await();
     }
 }

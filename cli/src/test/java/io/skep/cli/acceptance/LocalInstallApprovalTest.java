@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +47,9 @@ class LocalInstallApprovalTest {
                 "\"$SKEP\" plan -out=next.plan; \"$SKEP\" apply -json next.plan"
             })
     void lists_but_does_not_install_the_packages_without_approval(String line) throws InterruptedException {
-        Finished refused = shell.run(line);
+        Result refused = shell.run(line);
 
-        assertThat(refused.exit()).as(refused.text()).isEqualTo(1);
+        assertThat(refused.exitCode()).as(refused.text()).isEqualTo(1);
         assertThat(refused.text()).contains("apt-get install docker.io", "apt-get install mmdebstrap");
         assertThat(root.resolve("calls")).doesNotExist();
     }
@@ -62,16 +62,16 @@ class LocalInstallApprovalTest {
                 "\"$SKEP\" plan -out=next.plan; \"$SKEP\" apply -auto-approve next.plan"
             })
     void installs_the_packages_before_creating_any_host_when_approved(String line) throws InterruptedException {
-        Finished failed = shell.run(line);
+        Result failed = shell.run(line);
 
         assertThat(root.resolve("calls")).content().containsOnlyOnce("install -y --no-install-recommends docker.io");
-        assertThat(failed.exit()).as(failed.text()).isEqualTo(1);
+        assertThat(failed.exitCode()).as(failed.text()).isEqualTo(1);
         assertThat(failed.text()).contains("Cannot set up the lab", "disk full");
     }
 
     @Test
     void lists_the_packages_before_the_single_approval_prompt() throws InterruptedException {
-        Finished failed = shell.run("echo yes | \"$SKEP\" apply");
+        Result failed = shell.run("echo yes | \"$SKEP\" apply");
 
         assertThat(failed.text())
                 .containsSubsequence("apt-get install docker.io", "Answer:", "installing docker.io")

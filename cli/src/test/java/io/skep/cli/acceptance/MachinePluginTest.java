@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.machine.ShellPlugin;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,13 +68,13 @@ class MachinePluginTest {
 
     @Test
     void provisions_restarts_upgrades_and_removes_a_plugin_machine() throws Exception {
-        host = Example.written(HOST, "machine-plugin", root);
-        host.skep().must("apply", "-auto-approve");
+        host = Example.fromText(HOST, "machine-plugin", root);
+        host.skep().succeed("apply", "-auto-approve");
         Files.createSymbolicLink(root.resolve("docker-machine"), Skep.LAUNCHER);
         Path program = ShellPlugin.install(root, CLOUD);
         String address = host.lab().address("box");
 
-        host.lab().on("box", "sh", "-c", "echo \"$0\" > /root/install.sh", INSTALLER);
+        host.lab().exec("box", "sh", "-c", "echo \"$0\" > /root/install.sh", INSTALLER);
         assertThat(run(
                                 "create",
                                 "--engine-install-url=file:///root/install.sh",
@@ -87,25 +87,25 @@ class MachinePluginTest {
                                 "box")
                         .text())
                 .contains("--engine-install-url script exited with code 1", "provision box");
-        must("provision", "box");
-        assertThat(must("ls", "--timeout=60")).containsPattern("box +- +shell +Running +tcp://[0-9.]+:2376 +v\\d");
-        assertThat(must("ssh", "box", "hostname")).isEqualTo("box\n");
+        succeed("provision", "box");
+        assertThat(succeed("ls", "--timeout=60")).containsPattern("box +- +shell +Running +tcp://[0-9.]+:2376 +v\\d");
+        assertThat(succeed("ssh", "box", "hostname")).isEqualTo("box\n");
 
-        for (String off : List.of("stop", "kill")) {
-            must(off, "box");
-            assertThat(must("ls", "--timeout=60")).containsPattern("box +- +shell +Stopped");
-            must("start", "box");
-            Lab.withinAMinute("the engine responds again", this::answers);
+        for (String stopCommand : List.of("stop", "kill")) {
+            succeed(stopCommand, "box");
+            assertThat(succeed("ls", "--timeout=60")).containsPattern("box +- +shell +Stopped");
+            succeed("start", "box");
+            Lab.await("the engine responds again", this::isEngineResponding);
         }
 
-        assertThat(must("version", "box")).startsWith("26.1.");
-        String newer = host.lab().offerNewerEngine("box");
-        must("upgrade", "box");
-        assertThat(must("version", "box")).startsWith(newer + ".");
-        assertThat(host.lab().on("box", "cat", "/root/runs")).hasSize(2);
+        assertThat(succeed("version", "box")).startsWith("26.1.");
+        String newerVersion = host.lab().offerNewerEngine("box");
+        succeed("upgrade", "box");
+        assertThat(succeed("version", "box")).startsWith(newerVersion + ".");
+        assertThat(host.lab().exec("box", "cat", "/root/runs")).hasSize(2);
 
-        must("rm", "-y", "box");
-        assertThat(must("ls", "-q")).isEmpty();
+        succeed("rm", "-y", "box");
+        assertThat(succeed("ls", "-q")).isEmpty();
         assertThat(host.lab().hosts()).isEmpty();
     }
 
@@ -113,24 +113,24 @@ class MachinePluginTest {
      * Returns whether the engine responds. Its port opens before it is ready, and {@code version} waits only for a
      * limited time.
      */
-    private boolean answers() throws InterruptedException {
-        return must("version", "box").matches("(?s)\\d+\\..*");
+    private boolean isEngineResponding() throws InterruptedException {
+        return succeed("version", "box").matches("(?s)\\d+\\..*");
     }
 
-    private String must(String... words) throws InterruptedException {
-        Finished finished = run(words);
-        assertThat(finished.exit())
-                .as("%s%n%s", String.join(" ", words), finished.text())
+    private String succeed(String... args) throws InterruptedException {
+        Result result = run(args);
+        assertThat(result.exitCode())
+                .as("%s%n%s", String.join(" ", args), result.text())
                 .isZero();
-        return finished.text();
+        return result.text();
     }
 
-    private Finished run(String... words) throws InterruptedException {
-        List<String> all =
+    private Result run(String... args) throws InterruptedException {
+        List<String> command =
                 new ArrayList<>(List.of(root.resolve("docker-machine").toString()));
-        all.addAll(List.of(words));
+        command.addAll(List.of(args));
         Map<String, String> environment = Map.of(
                 "MACHINE_STORAGE_PATH", root.resolve("store").toString(), "PATH", root + ":" + System.getenv("PATH"));
-        return new LocalCommand(root, environment, all).run();
+        return new LocalCommand(root, environment, command).run();
     }
 }

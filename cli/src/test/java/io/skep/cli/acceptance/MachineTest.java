@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class MachineTest {
             """;
 
     /** The topology that docs/guides/docker-machine.md describes. */
-    private static final String TAKEN = """
+    private static final String IMPORT_TOPOLOGY = """
             skep { name = "machine-shop" }
             locals { store = "STORE" }
             host "bravo" {
@@ -63,7 +63,7 @@ class MachineTest {
             """;
 
     /** Replaces skep's files on a host with those that docker-machine itself would write. */
-    private static final String MACHINES = """
+    private static final String DOCKER_MACHINE_SETUP_SCRIPT = """
             unit=/etc/systemd/system/docker.service.d/10-machine.conf
             rm /etc/docker/daemon.json /etc/systemd/system/docker.socket.d/skep.conf
             mkdir -p "${unit%/*}"
@@ -87,8 +87,8 @@ class MachineTest {
 
     @BeforeAll
     void createHost() throws IOException, InterruptedException {
-        host = Example.written(HOST, "machine-host", root);
-        host.skep().must("apply", "-auto-approve");
+        host = Example.fromText(HOST, "machine-host", root);
+        host.skep().succeed("apply", "-auto-approve");
         store = root.resolve("store");
         program = Files.createSymbolicLink(root.resolve("docker-machine"), Skep.LAUNCHER);
     }
@@ -112,17 +112,17 @@ class MachineTest {
                 --engine-label role=manager \
                 bravo""";
         Path key = host.directory().resolve(".skep/keys/lab_ed25519");
-        String typed = line.replace("ADDRESS", host.lab().address("old")).replace("KEY", key.toString());
-        String said = must(typed.split(" ", -1));
+        String commandLine = line.replace("ADDRESS", host.lab().address("old")).replace("KEY", key.toString());
+        String output = succeed(commandLine.split(" ", -1));
 
-        assertThat(said)
+        assertThat(output)
                 .contains("Running pre-create checks...", "Docker is up and running!", "env bravo")
                 .contains("This machine uses overlay2");
         assertThat(docker("info", "--format", "{{.Driver}} {{.DockerRootDir}} {{.Labels}}"))
                 .startsWith("overlay2 /opt/docker")
                 .contains("size=small", "role=manager", "provider=generic");
-        assertThat(must("ls")).containsPattern("bravo +- +generic +Running +tcp://[0-9.]+:2376 +v\\d");
-        assertThat(must("env", "--shell", "fish", "bravo"))
+        assertThat(succeed("ls")).containsPattern("bravo +- +generic +Running +tcp://[0-9.]+:2376 +v\\d");
+        assertThat(succeed("env", "--shell", "fish", "bravo"))
                 .contains("set -gx DOCKER_CERT_PATH \"" + store + "/machines/bravo\";");
         String script =
                 "eval $(./docker-machine env --shell bash bravo) && docker info -f {{.Name}} && ./docker-machine active -t 30";
@@ -138,132 +138,133 @@ class MachineTest {
     void rejects_a_duplicate_name_and_a_client_without_a_certificate() throws Exception {
         assertThat(run("create", "-d", "none", "--url", "u", "bravo").text())
                 .contains("Docker machine \"bravo\" already exists");
-        Finished stranger = new LocalCommand(
+        Result withoutCertificate = new LocalCommand(
                         root,
                         Map.of(),
-                        List.of("docker", "-H", must("url", "bravo").strip(), "ps"))
+                        List.of("docker", "-H", succeed("url", "bravo").strip(), "ps"))
                 .run();
-        assertThat(stranger.exit()).isNotZero();
-        assertThat(stranger.text()).contains("HTTPS");
+        assertThat(withoutCertificate.exitCode()).isNotZero();
+        assertThat(withoutCertificate.text()).contains("HTTPS");
     }
 
     @Test
     @Order(3)
     void ssh_runs_commands_and_scp_copies_files_in_both_directions() throws Exception {
         Path file = Files.writeString(root.resolve("there"), "hello\n");
-        must("scp", "-q", file.toString(), "bravo:/tmp/there");
-        must("scp", "-q", "bravo:/tmp/there", root.resolve("back").toString());
+        succeed("scp", "-q", file.toString(), "bravo:/tmp/there");
+        succeed("scp", "-q", "bravo:/tmp/there", root.resolve("back").toString());
 
         assertThat(Files.readString(root.resolve("back"))).isEqualTo("hello\n");
         Files.writeString(Files.createDirectory(root.resolve("folder")).resolve("inner"), "within\n");
-        must("scp", "-q", "-r", root.resolve("folder").toString(), "bravo:/tmp/folder");
-        must("scp", "-q", "bravo:/tmp/folder/inner", "bravo:/tmp/beside");
-        assertThat(host.lab().on("old", "cat", "/tmp/beside")).containsExactly("within");
-        assertThat(must("ssh", "bravo", "cat /tmp/there && hostname")).isEqualTo("hello\nbravo\n");
-        assertThat(run("ssh", "bravo", "exit 7").exit()).isEqualTo(1);
+        succeed("scp", "-q", "-r", root.resolve("folder").toString(), "bravo:/tmp/folder");
+        succeed("scp", "-q", "bravo:/tmp/folder/inner", "bravo:/tmp/beside");
+        assertThat(host.lab().exec("old", "cat", "/tmp/beside")).containsExactly("within");
+        assertThat(succeed("ssh", "bravo", "cat /tmp/there && hostname")).isEqualTo("hello\nbravo\n");
+        assertThat(run("ssh", "bravo", "exit 7").exitCode()).isEqualTo(1);
     }
 
     @Test
     @Order(4)
     void regenerates_server_client_and_ca_certificates() throws Exception {
         String before = certificate();
-        must("regenerate-certs", "-f", "bravo");
+        succeed("regenerate-certs", "-f", "bravo");
         assertThat(certificate()).isNotEqualTo(before);
         assertThat(docker("ps", "-q")).isEmpty();
 
-        String authority = Files.readString(store.resolve("certs/ca.pem"));
-        must("regenerate-certs", "-f", "--client-certs", "bravo");
-        assertThat(Files.readString(store.resolve("certs/ca.pem"))).isEqualTo(authority);
+        String caCertificate = Files.readString(store.resolve("certs/ca.pem"));
+        succeed("regenerate-certs", "-f", "--client-certs", "bravo");
+        assertThat(Files.readString(store.resolve("certs/ca.pem"))).isEqualTo(caCertificate);
 
         Files.move(store.resolve("certs"), store.resolve("former"));
-        must("regenerate-certs", "-f", "--client-certs", "bravo");
-        assertThat(Files.readString(store.resolve("certs/ca.pem"))).isNotEqualTo(authority);
+        succeed("regenerate-certs", "-f", "--client-certs", "bravo");
+        assertThat(Files.readString(store.resolve("certs/ca.pem"))).isNotEqualTo(caCertificate);
         assertThat(docker("ps", "-q")).isEmpty();
     }
 
     @Test
     @Order(5)
     void provision_repairs_manual_changes() throws Exception {
-        host.lab().on("old", "sh", "-c", "rm /etc/docker/daemon.json && systemctl restart docker");
-        must("provision", "bravo");
+        host.lab().exec("old", "sh", "-c", "rm /etc/docker/daemon.json && systemctl restart docker");
+        succeed("provision", "bravo");
         assertThat(docker("info", "--format", "{{.DockerRootDir}}")).startsWith("/opt/docker");
     }
 
     @Test
     @Order(6)
     void restarts_and_takes_over_a_machine_created_by_docker_machine() throws Exception {
-        host.lab().on("old", "sh", "-c", MACHINES);
-        Path known = store.resolve("machines/bravo/skep");
-        new LocalCommand(root, "rm", "-r", known.toString()).run();
+        host.lab().exec("old", "sh", "-c", DOCKER_MACHINE_SETUP_SCRIPT);
+        Path skepData = store.resolve("machines/bravo/skep");
+        new LocalCommand(root, "rm", "-r", skepData.toString()).run();
 
-        host.lab().on("old", "touch", "/run/before");
-        must("restart", "bravo");
-        assertThat(host.lab().on("old", "ls", "/run")).doesNotContain("before");
-        assertThat(must("version", "bravo")).containsPattern("^\\d+\\.");
-        assertThat(must("status", "bravo")).isEqualTo("Running\n");
-        must("provision", "bravo");
+        host.lab().exec("old", "touch", "/run/before");
+        succeed("restart", "bravo");
+        assertThat(host.lab().exec("old", "ls", "/run")).doesNotContain("before");
+        assertThat(succeed("version", "bravo")).containsPattern("^\\d+\\.");
+        assertThat(succeed("status", "bravo")).isEqualTo("Running\n");
+        succeed("provision", "bravo");
         assertThat(docker("info", "--format", "{{.Driver}} {{.DockerRootDir}}")).startsWith("overlay2 /opt/docker");
-        assertThat(host.lab().on("old", "ls", "/etc/systemd/system/docker.service.d"))
+        assertThat(host.lab().exec("old", "ls", "/etc/systemd/system/docker.service.d"))
                 .doesNotContain("10-machine.conf");
     }
 
     @Test
     @Order(7)
     void a_topology_imports_the_machine_unchanged_and_lists_it() throws Exception {
-        Example shop = Example.written(
-                TAKEN.replace("ADDRESS", host.lab().address("old")).replace("STORE", store.toString()),
+        Example shop = Example.fromText(
+                IMPORT_TOPOLOGY.replace("ADDRESS", host.lab().address("old")).replace("STORE", store.toString()),
                 "machine-shop",
                 root);
         Skep skep =
                 shop.skep(Map.of("MACHINE_STORAGE_PATH", root.resolve("empty").toString()));
-        skep.must("import", "host.bravo", host.lab().address("old"));
-        skep.must("import", "engine.bravo", "bravo");
+        skep.succeed("import", "host.bravo", host.lab().address("old"));
+        skep.succeed("import", "engine.bravo", "bravo");
         String before = certificate();
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
         assertThat(certificate()).isEqualTo(before);
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exitCode()).isZero();
 
-        assertThat(skep.must("machine", "ls"))
+        assertThat(skep.succeed("machine", "ls"))
                 .containsPattern("bravo +- +skep:generic +Running +tcp://[0-9.]+:2376 +v\\d");
-        assertThat(skep.must("machine", "ssh", "bravo", "hostname")).isEqualTo("bravo\n");
-        assertThat(skep.must("machine", "env", "bravo")).contains("/.skep/tls/me\"");
+        assertThat(skep.succeed("machine", "ssh", "bravo", "hostname")).isEqualTo("bravo\n");
+        assertThat(skep.succeed("machine", "env", "bravo")).contains("/.skep/tls/me\"");
         assertThat(docker("ps", "-q")).isEmpty();
     }
 
     @Test
     @Order(8)
     void rm_removes_the_machine_and_keeps_the_host() throws Exception {
-        must("rm", "-y", "bravo");
-        assertThat(must("ls", "-q")).isEmpty();
+        succeed("rm", "-y", "bravo");
+        assertThat(succeed("ls", "-q")).isEmpty();
         assertThat(store.resolve("machines/bravo")).doesNotExist();
-        assertThat(host.lab().on("old", "docker", "ps", "-q")).isEmpty();
+        assertThat(host.lab().exec("old", "docker", "ps", "-q")).isEmpty();
     }
 
     private String certificate() throws InterruptedException {
-        return String.join("\n", host.lab().on("old", "cat", "/etc/docker/server.pem"));
+        return String.join("\n", host.lab().exec("old", "cat", "/etc/docker/server.pem"));
     }
 
     /** Runs the Docker CLI with the flags that {@code config} prints. */
-    private String docker(String... words) throws InterruptedException {
-        List<String> all = new ArrayList<>(List.of("docker"));
-        must("config", "bravo").lines().map(line -> line.replace("\"", "")).forEach(all::add);
-        all.addAll(List.of(words));
-        Finished finished = new LocalCommand(root, Map.of(), all).run();
-        assertThat(finished.exit()).as(finished.text()).isZero();
-        return finished.text();
+    private String docker(String... args) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of("docker"));
+        succeed("config", "bravo").lines().map(line -> line.replace("\"", "")).forEach(command::add);
+        command.addAll(List.of(args));
+        Result result = new LocalCommand(root, Map.of(), command).run();
+        assertThat(result.exitCode()).as(result.text()).isZero();
+        return result.text();
     }
 
-    private String must(String... words) throws InterruptedException {
-        Finished finished = run(words);
-        assertThat(finished.exit())
-                .as("%s%n%s", String.join(" ", words), finished.text())
+    private String succeed(String... args) throws InterruptedException {
+        Result result = run(args);
+        assertThat(result.exitCode())
+                .as("%s%n%s", String.join(" ", args), result.text())
                 .isZero();
-        return finished.text();
+        return result.text();
     }
 
-    private Finished run(String... words) throws InterruptedException {
-        List<String> all = new ArrayList<>(List.of(program.toString()));
-        all.addAll(List.of(words));
-        return new LocalCommand(root, Map.of("MACHINE_STORAGE_PATH", store.toString(), "USER", "somebody"), all).run();
+    private Result run(String... args) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(List.of(args));
+        return new LocalCommand(root, Map.of("MACHINE_STORAGE_PATH", store.toString(), "USER", "somebody"), command)
+                .run();
     }
 }

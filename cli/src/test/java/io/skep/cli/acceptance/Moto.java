@@ -16,13 +16,13 @@ record Moto(Process process, URI address, HttpClient client) implements AutoClos
 
     static Moto start() throws IOException, InterruptedException {
         int port = freePort();
-        ProcessBuilder program = new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                         System.getProperty("skep.home") + "/bin/moto.sh", Integer.toString(port))
                 .redirectErrorStream(true)
                 .redirectOutput(Files.createTempFile("moto", ".log").toFile());
         Path images = Path.of(System.getProperty("skep.home"), "drivers/aws/src/test/resources/images.json");
-        program.environment().put("MOTO_AMIS_PATH", images.toString());
-        Process process = program.start();
+        builder.environment().put("MOTO_AMIS_PATH", images.toString());
+        Process process = builder.start();
         awaitListening(process, port);
         return new Moto(process, URI.create("http://127.0.0.1:" + port + "/"), HttpClient.newHttpClient());
     }
@@ -53,11 +53,12 @@ record Moto(Process process, URI address, HttpClient client) implements AutoClos
         for (int tries = 0; tries < 300 && process.isAlive(); tries++) {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 return;
-            } catch (IOException notYet) {
+            } catch (IOException e) {
                 Thread.sleep(200);
             }
         }
-        throw new IllegalStateException("Moto did not start. To see why and how to install it, run: bin/moto.sh " + port);
+        throw new IllegalStateException(
+                "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port);
     }
 
     private static int freePort() throws IOException {

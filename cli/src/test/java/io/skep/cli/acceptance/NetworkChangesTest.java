@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NetworkChangesTest {
 
-    private static final String FIRST = "mtu = 1400\n  internal = true";
-    private static final String SECOND = """
+    private static final String INITIAL_SETTINGS = "mtu = 1400\n  internal = true";
+    private static final String CHANGED_SETTINGS = """
             attachable   = true
               ipam_options = { team = "blue" }
               labels       = { team = "blue" }
@@ -73,9 +73,9 @@ class NetworkChangesTest {
               stop_grace_period = "1s"
               update { order = "start-first" }
             }
-            """.formatted(FIRST);
+            """.formatted(INITIAL_SETTINGS);
 
-    private static final String MESH = """
+    private static final String INGRESS = """
             network "mesh" {
               ingress = true
               subnet  = "10.73.0.0/22"
@@ -90,7 +90,7 @@ class NetworkChangesTest {
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "networks", root);
+        example = Example.fromText(TOPOLOGY, "networks", root);
     }
 
     @AfterAll
@@ -101,33 +101,33 @@ class NetworkChangesTest {
     @Test
     @Order(1)
     void creates_a_network_with_the_configured_settings() throws Exception {
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(inspected("front", "{{.Internal}} {{index .Options \"com.docker.network.driver.mtu\"}}"))
+        assertThat(inspectNetwork("front", "{{.Internal}} {{index .Options \"com.docker.network.driver.mtu\"}}"))
                 .containsExactly("true 1400");
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
     }
 
     @Test
     @Order(2)
     void replaces_a_network_without_failing_tasks_of_attached_services() throws Exception {
-        example.edit(FIRST, SECOND);
-        Finished plan = example.skep().run("plan");
+        example.edit(INITIAL_SETTINGS, CHANGED_SETTINGS);
+        Result plan = example.skep().run("plan");
         assertThat(plan.text())
                 .contains("network.front must be replaced")
                 .contains("service.db will be updated in place", "service.web will be updated in place");
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
         List<String> names =
-                example.lab().on("one", "docker", "network", "ls", "--filter", "name=front", "--format", "{{.Name}}");
+                example.lab().exec("one", "docker", "network", "ls", "--filter", "name=front", "--format", "{{.Name}}");
         assertThat(names).singleElement().asString().matches("front-[0-9a-f]{8}");
-        assertThat(inspected(
+        assertThat(inspectNetwork(
                         names.getFirst(), "{{.Attachable}} {{range .IPAM.Config}}{{.Subnet}} {{.Gateway}} {{end}}"))
                 .containsExactly("true 10.71.0.0/24 10.71.0.9 10.72.0.0/24 10.72.0.1 ");
         for (String service : List.of("db", "web")) {
             assertThat(example.lab()
-                            .on(
+                            .exec(
                                     "one",
                                     "docker",
                                     "service",
@@ -138,35 +138,35 @@ class NetworkChangesTest {
                                     service))
                     .noneMatch(state -> state.startsWith("Failed") || state.startsWith("Rejected"));
         }
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
     }
 
     @Test
     @Order(3)
     void replaces_the_ingress_network_and_restores_the_default() throws Exception {
-        example.edit("service \"db\" {", MESH + "\nservice \"db\" {");
-        example.skep().must("apply", "-auto-approve");
+        example.edit("service \"db\" {", INGRESS + "\nservice \"db\" {");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(inspected("mesh", "{{.Ingress}} {{(index .IPAM.Config 0).Subnet}}"))
+        assertThat(inspectNetwork("mesh", "{{.Ingress}} {{(index .IPAM.Config 0).Subnet}}"))
                 .containsExactly("true 10.73.0.0/22");
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
 
-        example.edit(MESH + "\n", "");
-        example.skep().must("apply", "-auto-approve");
-        assertThat(inspected("ingress", "{{.Ingress}}")).containsExactly("true");
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        example.edit(INGRESS + "\n", "");
+        example.skep().succeed("apply", "-auto-approve");
+        assertThat(inspectNetwork("ingress", "{{.Ingress}}")).containsExactly("true");
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
     }
 
     @Test
     @Order(4)
     void destroy_leaves_nothing() throws Exception {
-        example.skep().must("destroy", "-auto-approve");
+        example.skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.lab().networks()).isEmpty();
     }
 
-    private List<String> inspected(String network, String format) throws InterruptedException {
-        return example.lab().on("one", "docker", "network", "inspect", "--format", format, network);
+    private List<String> inspectNetwork(String network, String format) throws InterruptedException {
+        return example.lab().exec("one", "docker", "network", "inspect", "--format", format, network);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -103,16 +103,16 @@ class OwnKernelTest {
     private static Path root;
 
     private Example example;
-    private OwnHost alpha;
-    private OwnHost beta;
-    private OwnHost gamma;
+    private OwnKernelHost alpha;
+    private OwnKernelHost beta;
+    private OwnKernelHost gamma;
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "ownkernel", root);
-        alpha = new OwnHost(example, "alpha");
-        beta = new OwnHost(example, "beta");
-        gamma = new OwnHost(example, "gamma");
+        example = Example.fromText(TOPOLOGY, "ownkernel", root);
+        alpha = new OwnKernelHost(example, "alpha");
+        beta = new OwnKernelHost(example, "beta");
+        gamma = new OwnKernelHost(example, "gamma");
     }
 
     @AfterAll
@@ -122,78 +122,77 @@ class OwnKernelTest {
 
     @Test
     @Order(1)
-    void a_virtual_ip_balances_requests_on_plain_and_encrypted_networks()
-            throws Exception {
-        String said = example.skep().must("apply", "-auto-approve");
+    void a_virtual_ip_balances_requests_on_plain_and_encrypted_networks() throws Exception {
+        String output = example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(said).doesNotContain("no ip_vs", "does not respond");
-        assertThat(alpha.on("uname -m; systemd-detect-virt")).containsExactly("x86_64", "uml");
-        assertThat(answers("front")).hasSize(3).doesNotContain("unanswered");
-        assertThat(answers("sealed")).hasSize(3).doesNotContain("unanswered");
-        assertThat(alpha.on("ip xfrm state | grep -c ^src").getFirst()).isNotEqualTo("0");
+        assertThat(output).doesNotContain("no ip_vs", "does not respond");
+        assertThat(alpha.exec("uname -m; systemd-detect-virt")).containsExactly("x86_64", "uml");
+        assertThat(respondingTasks("front")).hasSize(3).doesNotContain("unanswered");
+        assertThat(respondingTasks("sealed")).hasSize(3).doesNotContain("unanswered");
+        assertThat(alpha.exec("ip xfrm state | grep -c ^src").getFirst()).isNotEqualTo("0");
     }
 
     @Test
     @Order(2)
     void every_node_serves_a_published_port() throws Exception {
-        for (OwnHost host : List.of(alpha, beta, gamma)) {
-            assertThat(fetched(host)).as("through " + host.name()).matches("[0-9a-f]{12}\\n");
+        for (OwnKernelHost host : List.of(alpha, beta, gamma)) {
+            assertThat(fetchPage(host)).as("through " + host.name()).matches("[0-9a-f]{12}\\n");
         }
     }
 
     @Test
     @Order(3)
     void an_apply_over_a_slow_and_lossy_link_converges_and_reports_progress() throws Exception {
-        beta.on("tc qdisc add dev eth0 root netem delay 150ms loss 3%");
+        beta.exec("tc qdisc add dev eth0 root netem delay 150ms loss 3%");
         example.edit("ROUND = \"1\"", "ROUND = \"2\"");
 
-        String said = example.skep().must("apply", "-auto-approve");
+        String output = example.skep().succeed("apply", "-auto-approve");
 
-        beta.on("tc qdisc del dev eth0 root");
-        assertThat(said)
+        beta.exec("tc qdisc del dev eth0 root");
+        assertThat(output)
                 .containsPattern("Wait for service web to converge \\.\\.\\. \\[.*elapsed\\] web\\.\\d on \\w+ ");
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(4)
     void reports_and_rejoins_a_node_whose_certificate_expired_by_its_own_clock() throws Exception {
         String before = nodeId(gamma);
-        gamma.on("date -s '+100 days' && systemctl restart docker");
-        await(gamma, "error");
-        assertThat(example.skep().must("status"))
+        gamma.exec("date -s '+100 days' && systemctl restart docker");
+        awaitNodeState(gamma, "error");
+        assertThat(example.skep().succeed("status"))
                 .contains("Node gamma is down. Its engine reports: ", "x509: certificate has expired");
-        gamma.on("date -s '-100 days'");
+        gamma.exec("date -s '-100 days'");
 
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isEqualTo(2);
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isEqualTo(2);
         assertThat(plan.text()).contains("node.worker[\"gamma\"] must be replaced", "joined = false -> true");
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
         assertThat(nodeId(gamma)).isNotEqualTo(before);
-        assertThat(alpha.on("docker node ls --format '{{.Hostname}} {{.Status}}'"))
+        assertThat(alpha.exec("docker node ls --format '{{.Hostname}} {{.Status}}'"))
                 .containsExactlyInAnyOrder("alpha Ready", "beta Ready", "gamma Ready");
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
     }
 
-    private void nothingIsLeftToDo() throws InterruptedException {
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
     /** Returns the tasks that responded to the latest requests of the client service on a network. */
-    private Set<String> answers(String network) throws InterruptedException {
-        TreeSet<String> answers = new TreeSet<>();
-        for (int second = 0; second < 30 && answers.size() < 3; second++) {
-            answers = new TreeSet<>(alpha.on("docker logs --tail 9 $(docker ps -q --filter"
+    private Set<String> respondingTasks(String network) throws InterruptedException {
+        TreeSet<String> responses = new TreeSet<>();
+        for (int second = 0; second < 30 && responses.size() < 3; second++) {
+            responses = new TreeSet<>(alpha.exec("docker logs --tail 9 $(docker ps -q --filter"
                     + " label=com.docker.swarm.service.name=asker-" + network + ")"));
             Thread.sleep(1000);
         }
-        return answers;
+        return responses;
     }
 
-    private static String fetched(OwnHost host) throws Exception {
+    private static String fetchPage(OwnKernelHost host) throws Exception {
         try (HttpClient client =
                 HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host.address() + ":8081/"))
@@ -203,19 +202,19 @@ class OwnKernelTest {
         }
     }
 
-    private String nodeId(OwnHost host) throws InterruptedException {
-        return host.on("docker info --format '{{.Swarm.NodeID}}'").getFirst();
+    private String nodeId(OwnKernelHost host) throws InterruptedException {
+        return host.exec("docker info --format '{{.Swarm.NodeID}}'").getFirst();
     }
 
-    private static void await(OwnHost host, String state) throws InterruptedException {
-        String now = "";
-        for (int second = 0; second < 60 && !now.equals(state); second++) {
+    private static void awaitNodeState(OwnKernelHost host, String state) throws InterruptedException {
+        String current = "";
+        for (int second = 0; second < 60 && !current.equals(state); second++) {
             Thread.sleep(1000);
-            now = host.attempt("docker info --format '{{.Swarm.LocalNodeState}}'")
+            current = host.tryExec("docker info --format '{{.Swarm.LocalNodeState}}'")
                     .text()
                     .strip();
         }
-        assertThat(now)
+        assertThat(current)
                 .as("the node state that the engine on " + host.name() + " reports")
                 .isEqualTo(state);
     }

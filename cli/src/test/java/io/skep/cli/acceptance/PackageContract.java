@@ -83,7 +83,7 @@ abstract class PackageContract {
 
             assertThat(lab.hosts()).isEmpty();
             assertThat(lab.networks()).isEmpty();
-            assertThat(lab.everyVolume()).doesNotContainAnyElementsOf(volumes);
+            assertThat(lab.allVolumes()).doesNotContainAnyElementsOf(volumes);
         } finally {
             lab.removeAll();
         }
@@ -93,7 +93,7 @@ abstract class PackageContract {
     void a_user_who_is_not_root_can_apply_and_validate() throws IOException, InterruptedException {
         Shell shell = shellIn("unprivileged");
 
-        String printed = shell.succeed("""
+        String output = shell.succeed("""
                 chmod 777 .
                 as=
                 [ "$(id -u)" != 0 ] || as="setpriv --reuid=65534 --regid=65534 --clear-groups"
@@ -103,7 +103,7 @@ abstract class PackageContract {
                 $as skep -chdir=cloud validate
                 """);
 
-        assertThat(printed).contains("Apply complete", "valid");
+        assertThat(output).contains("Apply complete", "valid");
     }
 
     @Test
@@ -128,7 +128,7 @@ abstract class PackageContract {
         Shell shell = shellIn("version");
 
         assertThat(shell.succeed("skep version")).startsWith("skep v" + SkepVersion.NUMBER + "\n");
-        assertThat(shell.with("COMPLETION", share(shell) + "/bash-completion/completions/skep")
+        assertThat(shell.with("COMPLETION", shareDirectory(shell) + "/bash-completion/completions/skep")
                         .succeed("""
                                 bash -c '. "$COMPLETION"; COMP_LINE="skep dest"; COMP_WORDS=(skep dest); COMP_CWORD=1
                                     compopt() { :; }; _complete_skep; echo "${COMPREPLY[@]}"'
@@ -139,7 +139,7 @@ abstract class PackageContract {
     @Test
     void it_has_man_pages_and_lists_every_library_that_it_ships() throws IOException, InterruptedException {
         Shell shell = shellIn("documents");
-        shell = shell.with("SHARE", share(shell));
+        shell = shell.with("SHARE", shareDirectory(shell));
 
         assertThat(shell.succeed("zcat -f \"$SHARE\"/man/man1/skep-apply.1*")).contains(".TH", "auto\\-approve");
         assertThat(shell.succeed("zcat -f \"$SHARE\"/man/man1/skep-state-list.1*"))
@@ -164,7 +164,7 @@ abstract class PackageContract {
     }
 
     /** Returns the directory that contains the man pages, completions and documents. */
-    String share(Shell shell) {
+    String shareDirectory(Shell shell) {
         return shell.environment().get("INSTALLATION") + "/share";
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +28,7 @@ class PortableArchiveTest extends PackageContract {
     void skips_an_older_java_home_in_favor_of_a_shim_on_the_path() throws IOException, InterruptedException {
         Shell shell = shellIn("old");
 
-        Finished started = shell.run("""
+        Result result = shell.run("""
                 mkdir -p 17/bin shims
                 echo 'JAVA_VERSION="17.0.15"' > 17/release
                 printf '#!/bin/sh\\necho too old\\n' > 17/bin/java
@@ -37,6 +37,6 @@ class PortableArchiveTest extends PackageContract {
                 JAVA_HOME=$PWD/17 PATH=$PWD/shims:$PATH skep version
                 """);
 
-        assertThat(started.text()).startsWith("through the shim\nskep v");
+        assertThat(result.text()).startsWith("through the shim\nskep v");
     }
 }

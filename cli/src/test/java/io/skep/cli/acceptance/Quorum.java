@@ -11,13 +11,13 @@ final class Quorum {
     private Quorum() {}
 
     /** Asserts that more than half of the managers are reachable. */
-    static void kept(SortedMap<String, String> nodes) {
+    static void assertHeld(SortedMap<String, String> nodes) {
         List<String> managers = nodes.values().stream()
                 .filter(node -> node.endsWith("Leader") || node.endsWith("Reachable") || node.endsWith("Unreachable"))
                 .toList();
-        long answering =
+        long reachable =
                 managers.stream().filter(node -> !node.endsWith("Unreachable")).count();
-        assertThat(answering * 2)
+        assertThat(reachable * 2)
                 .as("twice the number of reachable managers in %s", nodes)
                 .isGreaterThan(managers.size());
     }

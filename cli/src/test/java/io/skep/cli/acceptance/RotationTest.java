@@ -114,7 +114,7 @@ class RotationTest {
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "rotation", root);
+        example = Example.fromText(TOPOLOGY, "rotation", root);
     }
 
     @AfterAll
@@ -125,127 +125,128 @@ class RotationTest {
     @Test
     @Order(1)
     void the_server_answers_continuous_client_requests() throws Exception {
-        with("canary-0").must("apply", "-auto-approve");
+        skepWithPassword("canary-0").succeed("apply", "-auto-approve");
 
-        allAreAnsweredAfter(asked());
+        assertRequestsSucceedAfter(requestCount());
     }
 
     @Test
     @Order(2)
     void rotates_a_secret_three_times_under_load_without_failed_tasks_or_leftovers() throws Exception {
-        int before = asked();
+        int before = requestCount();
         for (String password : List.of("canary-1", "canary-2", "canary-3")) {
-            with(password).must("apply", "-auto-approve");
+            skepWithPassword(password).succeed("apply", "-auto-approve");
         }
 
-        allAreAnsweredAfter(before);
+        assertRequestsSucceedAfter(before);
         assertThat(tasks("server", "{{.CurrentState}}"))
                 .hasSize(8)
                 .noneMatch(state -> state.startsWith("Failed") || state.startsWith("Rejected"));
-        assertThat(on("docker", "secret", "ls", "-q")).hasSize(1);
-        assertThat(onceTheOldTasksHaveStopped()).containsOnly("canary-3").hasSize(2);
-        nothingIsLeftToDo();
+        assertThat(execOnManager("docker", "secret", "ls", "-q")).hasSize(1);
+        assertThat(readSecretsAfterOldTasksStop()).containsOnly("canary-3").hasSize(2);
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(3)
     void rotates_the_root_ca_without_failing_a_request() throws Exception {
         List<String> tasks = tasks("server", "{{.ID}} {{.DesiredState}}");
-        List<String> rootBefore = certificate("one");
-        int before = asked();
+        List<String> rootBefore = rootCertificate("one");
+        int before = requestCount();
         example.edit("rotate { ca = 0 }", "rotate { ca = 1 }");
 
-        with("canary-3").must("apply", "-auto-approve");
+        skepWithPassword("canary-3").succeed("apply", "-auto-approve");
 
-        allAreAnsweredAfter(before);
-        assertThat(certificate("one")).isNotEqualTo(rootBefore);
-        assertThat(certificate("two")).isEqualTo(certificate("one"));
-        assertThat(certificate("three")).isEqualTo(certificate("one"));
+        assertRequestsSucceedAfter(before);
+        assertThat(rootCertificate("one")).isNotEqualTo(rootBefore);
+        assertThat(rootCertificate("two")).isEqualTo(rootCertificate("one"));
+        assertThat(rootCertificate("three")).isEqualTo(rootCertificate("one"));
         assertThat(tasks("server", "{{.ID}} {{.DesiredState}}")).isEqualTo(tasks);
         assertThat(example.lab().nodes("one"))
                 .hasSize(3)
                 .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
-        nothingIsLeftToDo();
+        assertPlanIsEmpty();
     }
 
     @Test
     @Order(4)
     void destroy_leaves_nothing() throws Exception {
-        with("canary-3").must("destroy", "-auto-approve");
+        skepWithPassword("canary-3").succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.lab().networks()).isEmpty();
     }
 
-    private Skep with(String password) {
+    private Skep skepWithPassword(String password) {
         return example.skep(Map.of("SKEP_VAR_password", password));
     }
 
-    private void nothingIsLeftToDo() throws InterruptedException {
-        LocalCommand.Finished plan = with("canary-3").run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+    private void assertPlanIsEmpty() throws InterruptedException {
+        LocalCommand.Result plan = skepWithPassword("canary-3").run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
     /** Returns the number of requests that the client has logged so far. */
-    private int asked() throws InterruptedException {
-        return told().size();
+    private int requestCount() throws InterruptedException {
+        return clientLog().size();
     }
 
     /** Waits for some more requests, and asserts that all requests after the first {@code before} succeeded. */
-    private void allAreAnsweredAfter(int before) throws InterruptedException {
-        int enough = asked() + 30;
-        List<String> told = told();
-        for (int second = 0; second < 60 && told.size() < enough; second++) {
+    private void assertRequestsSucceedAfter(int before) throws InterruptedException {
+        int targetCount = requestCount() + 30;
+        List<String> log = clientLog();
+        for (int second = 0; second < 60 && log.size() < targetCount; second++) {
             Thread.sleep(1000);
-            told = told();
+            log = clientLog();
         }
-        List<String> since = told.subList(before, told.size());
-        assertThat(since.stream().filter(line -> !line.equals("answered")).limit(5))
-                .as("of %s requests", since.size())
+        List<String> newEntries = log.subList(before, log.size());
+        assertThat(newEntries.stream().filter(line -> !line.equals("answered")).limit(5))
+                .as("of %s requests", newEntries.size())
                 .isEmpty();
-        assertThat(since.size()).as("requests").isGreaterThan(20);
+        assertThat(newEntries.size()).as("requests").isGreaterThan(20);
     }
 
-    private List<String> told() throws InterruptedException {
-        return on("sh", "-c", "docker logs $(docker ps -q --filter label=com.docker.swarm.service.name=client)");
+    private List<String> clientLog() throws InterruptedException {
+        return execOnManager(
+                "sh", "-c", "docker logs $(docker ps -q --filter label=com.docker.swarm.service.name=client)");
     }
 
     private List<String> tasks(String service, String format) throws InterruptedException {
-        return on("docker", "service", "ps", "--no-trunc", "--format", format, service);
+        return execOnManager("docker", "service", "ps", "--no-trunc", "--format", format, service);
     }
 
     /**
      * Returns the secret of each server task once the old tasks have stopped. The swarm starts the new tasks first and
      * does not wait for the old ones to stop.
      */
-    private List<String> onceTheOldTasksHaveStopped() throws InterruptedException {
-        List<String> held = held();
-        for (int second = 0; second < 60 && held.size() > 2; second++) {
+    private List<String> readSecretsAfterOldTasksStop() throws InterruptedException {
+        List<String> secrets = readTaskSecrets();
+        for (int second = 0; second < 60 && secrets.size() > 2; second++) {
             Thread.sleep(1000);
-            held = held();
+            secrets = readTaskSecrets();
         }
-        return held;
+        return secrets;
     }
 
-    private List<String> held() throws InterruptedException {
-        List<String> held = new ArrayList<>();
+    private List<String> readTaskSecrets() throws InterruptedException {
+        List<String> secrets = new ArrayList<>();
         for (String host : List.of("two", "three")) {
-            held.addAll(example.lab()
-                    .on(
+            secrets.addAll(example.lab()
+                    .exec(
                             host,
                             "sh",
                             "-c",
                             "for task in $(docker ps -q --filter label=com.docker.swarm.service.name=server); do"
                                     + " docker exec $task cat /run/secrets/db; echo; done"));
         }
-        return held;
+        return secrets;
     }
 
-    private List<String> certificate(String host) throws InterruptedException {
-        return example.lab().on(host, "cat", "/var/lib/docker/swarm/certificates/swarm-root-ca.crt");
+    private List<String> rootCertificate(String host) throws InterruptedException {
+        return example.lab().exec(host, "cat", "/var/lib/docker/swarm/certificates/swarm-root-ca.crt");
     }
 
-    private List<String> on(String... words) throws InterruptedException {
-        return example.lab().on("one", words);
+    private List<String> execOnManager(String... args) throws InterruptedException {
+        return example.lab().exec("one", args);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -47,7 +47,7 @@ class ServiceFieldsTest {
 
             """;
 
-    private static final String FULL = """
+    private static final String FULL_SERVICE = """
             service "full" {
               image             = "web:1"
               args              = ["sleep", "100000"]
@@ -115,7 +115,7 @@ class ServiceFieldsTest {
             }
             """;
 
-    private static final String BARE = """
+    private static final String MINIMAL_SERVICE = """
             service "full" {
               image         = "web:1"
               args          = ["sleep", "100000"]
@@ -132,7 +132,7 @@ class ServiceFieldsTest {
 
     @BeforeAll
     void writeTopology() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "fields", root);
+        example = Example.fromText(TOPOLOGY, "fields", root);
     }
 
     @AfterAll
@@ -143,34 +143,34 @@ class ServiceFieldsTest {
     @Test
     @Order(1)
     void every_field_takes_effect_in_the_container_and_the_next_plan_is_empty() throws Exception {
-        example.add(FULL);
-        example.skep().must("apply", "-auto-approve");
+        example.append(FULL_SERVICE);
+        example.skep().succeed("apply", "-auto-approve");
 
         // Read the open file limit of the container's first process, because runc may raise it for other processes
         // (opencontainers/runc#4195).
         assertThat(
-                        inside(
+                        execInTask(
                                 "id -u; id -G; pwd; hostname; grep -c 'db' /etc/hosts; set -- $(grep files /proc/1/limits); echo $4;"
                                         + " grep -c example.org /etc/resolv.conf; stat -c %a /cache; touch /x 2>/dev/null || echo read-only"))
                 .isEqualTo("1000\\n0 2000\\n/tmp\\ninside\\n1\\n1024\\n1\\n1777\\nread-only\\n".replace("\\n", "\n"));
-        assertThat(changes()).isZero();
+        assertThat(planExitCode()).isZero();
     }
 
     @Test
     @Order(2)
     void removed_fields_revert_to_their_defaults() throws Exception {
-        example.edit(FULL, BARE);
-        example.skep().must("apply", "-auto-approve");
+        example.edit(FULL_SERVICE, MINIMAL_SERVICE);
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(inside("id -u; pwd; grep -c db /etc/hosts; touch /x && echo writable"))
+        assertThat(execInTask("id -u; pwd; grep -c db /etc/hosts; touch /x && echo writable"))
                 .isEqualTo("0\n/\n0\nwritable\n");
-        assertThat(changes()).isZero();
+        assertThat(planExitCode()).isZero();
     }
 
     @Test
     @Order(3)
     void waits_for_a_job_and_reruns_it_when_it_changes() throws Exception {
-        example.add("""
+        example.append("""
                 service "job" {
                   image          = "web:1"
                   args           = ["sh", "-c", "sleep 1; echo done"]
@@ -179,23 +179,23 @@ class ServiceFieldsTest {
                   max_concurrent = 2
                 }
                 """);
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
         assertThat(example.lab().services("one")).containsEntry("job", "0/2 (3/3 completed)");
-        assertThat(changes()).isZero();
+        assertThat(planExitCode()).isZero();
 
         example.edit("sleep 1; echo done", "sleep 1; echo again");
-        example.skep().must("apply", "-auto-approve");
-        assertThat(changes()).isZero();
+        example.skep().succeed("apply", "-auto-approve");
+        assertThat(planExitCode()).isZero();
     }
 
     @Test
     @Order(4)
     void a_failed_job_exits_with_code_12() throws Exception {
         example.edit("sleep 1; echo again", "exit 3");
-        Finished failed = example.skep().run("apply", "-auto-approve");
+        Result failed = example.skep().run("apply", "-auto-approve");
 
         assertThat(failed.text()).contains("Job job did not finish", "non-zero exit (3)");
-        assertThat(failed.exit()).isEqualTo(12);
+        assertThat(failed.exitCode()).isEqualTo(12);
     }
 
     @Test
@@ -204,58 +204,58 @@ class ServiceFieldsTest {
         example.edit("exit 3", "echo well");
         example.edit(
                 "stop_grace_period = \"1s\"", "stop_grace_period = \"1s\"\nconstraints = [\"node.labels.zone==b\"]");
-        Finished failed = example.skep().run("apply", "-auto-approve");
+        Result failed = example.skep().run("apply", "-auto-approve");
 
         assertThat(failed.text()).contains("Service full did not converge because no node can run its tasks");
-        assertThat(failed.exit()).isEqualTo(11);
+        assertThat(failed.exitCode()).isEqualTo(11);
     }
 
     @Test
     @Order(6)
     void a_paused_update_exits_with_code_9() throws Exception {
         example.edit("\nconstraints = [\"node.labels.zone==b\"]", "");
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
         example.edit("args          = [\"sleep\", \"100000\"]", "args          = [\"false\"]");
-        Finished failed = example.skep().run("apply", "-auto-approve");
+        Result failed = example.skep().run("apply", "-auto-approve");
 
         assertThat(failed.text()).contains("the update ended in state paused");
-        assertThat(failed.exit()).isEqualTo(9);
+        assertThat(failed.exitCode()).isEqualTo(9);
     }
 
     @Test
     @Order(7)
     void a_rolled_back_update_exits_with_code_10() throws Exception {
         example.edit("args          = [\"false\"]", "args          = [\"sleep\", \"100000\"]");
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
         example.edit(
                 "args          = [\"sleep\", \"100000\"]",
                 "args          = [\"false\"]\nupdate { failure_action = \"rollback\" }");
-        Finished failed = example.skep().run("apply", "-auto-approve");
+        Result failed = example.skep().run("apply", "-auto-approve");
 
         assertThat(failed.text()).contains("the update ended in state rollback_completed");
-        assertThat(failed.exit()).isEqualTo(10);
+        assertThat(failed.exitCode()).isEqualTo(10);
     }
 
     @Test
     @Order(8)
     void rejects_a_field_that_the_engine_is_too_old_for_before_sending_anything() throws Exception {
         example.edit("args          = [\"false\"]", "args          = [\"sleep\", \"100000\"]\noom_score_adj = 100");
-        Finished refused = example.skep().run("apply", "-auto-approve");
+        Result refused = example.skep().run("apply", "-auto-approve");
 
         assertThat(refused.text())
                 .contains("service.full: oom_score_adj requires Engine API 1.46, but this engine supports only 1.41");
-        assertThat(refused.exit()).isEqualTo(6);
+        assertThat(refused.exitCode()).isEqualTo(6);
     }
 
-    private int changes() throws InterruptedException {
-        return example.skep().run("plan", "-detailed-exitcode").exit();
+    private int planExitCode() throws InterruptedException {
+        return example.skep().run("plan", "-detailed-exitcode").exitCode();
     }
 
     /** Runs a shell command line in the service's running task and returns its output. */
-    private String inside(String line) throws InterruptedException {
+    private String execInTask(String line) throws InterruptedException {
         String task =
                 "$(docker ps -q --filter label=com.docker.swarm.service.name=full --filter status=running | head -1)";
-        return String.join("\n", example.lab().on("one", "sh", "-c", "docker exec " + task + " sh -c '" + line + "'"))
+        return String.join("\n", example.lab().exec("one", "sh", "-c", "docker exec " + task + " sh -c '" + line + "'"))
                 + "\n";
     }
 }

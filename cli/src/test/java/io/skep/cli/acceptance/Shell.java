@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -12,19 +12,19 @@ import java.util.Map;
 record Shell(Path directory, Map<String, String> environment) {
 
     Shell with(String variable, Object value) {
-        Map<String, String> more = new HashMap<>(environment);
-        more.put(variable, value.toString());
-        return new Shell(directory, more);
+        Map<String, String> extended = new HashMap<>(environment);
+        extended.put(variable, value.toString());
+        return new Shell(directory, extended);
     }
 
-    Finished run(String line) throws InterruptedException {
+    Result run(String line) throws InterruptedException {
         return new LocalCommand(directory, environment, List.of("/bin/sh", "-ec", line)).run();
     }
 
     /** Expects exit code 0, and returns the output. */
     String succeed(String line) throws InterruptedException {
-        Finished finished = run(line);
-        assertThat(finished.exit()).as("%s printed:%n%s", line, finished.text()).isZero();
-        return finished.text();
+        Result result = run(line);
+        assertThat(result.exitCode()).as("%s printed:%n%s", line, result.text()).isZero();
+        return result.text();
     }
 }

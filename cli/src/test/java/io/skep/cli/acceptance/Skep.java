@@ -2,8 +2,8 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
-import io.skep.cli.acceptance.LocalCommand.Running;
+import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,28 +20,28 @@ record Skep(Path directory, Map<String, String> environment) {
     }
 
     /** Runs skep to completion. */
-    Finished run(String... words) throws InterruptedException {
-        return command(words).run();
+    Result run(String... args) throws InterruptedException {
+        return command(args).run();
     }
 
     /** Runs skep to completion, expects success, and returns the output. */
-    String must(String... words) throws InterruptedException {
-        Finished finished = run(words);
-        assertThat(finished.exit())
-                .as("skep %s printed:%n%s", String.join(" ", words), finished.text())
+    String succeed(String... args) throws InterruptedException {
+        Result result = run(args);
+        assertThat(result.exitCode())
+                .as("skep %s printed:%n%s", String.join(" ", args), result.text())
                 .isZero();
-        return finished.text();
+        return result.text();
     }
 
     /** Starts skep in the background. The process is the JVM itself, so killing it kills skep. */
-    Running start(String... words) {
-        return command(words).started();
+    RunningProcess start(String... args) {
+        return command(args).start();
     }
 
-    private LocalCommand command(String... words) {
-        List<String> all = new ArrayList<>();
-        all.add(LAUNCHER.toString());
-        all.addAll(List.of(words));
-        return new LocalCommand(directory, environment, all);
+    private LocalCommand command(String... args) {
+        List<String> commandLine = new ArrayList<>();
+        commandLine.add(LAUNCHER.toString());
+        commandLine.addAll(List.of(args));
+        return new LocalCommand(directory, environment, commandLine);
     }
 }

@@ -91,7 +91,7 @@ class StackTest {
             Path.of(System.getProperty("skep.home"), "cli/src/test/resources/compose");
 
     /** The Compose samples of the simulated tests that need nothing but an image. */
-    private static final List<String> KINDS = List.of(
+    private static final List<String> SAMPLES = List.of(
             "bind-long",
             "default-network",
             "dependency-map",
@@ -107,7 +107,7 @@ class StackTest {
 
     @BeforeAll
     void writeTopologyAndComposeFile() throws IOException, InterruptedException {
-        example = Example.written(TOPOLOGY, "stacked", root);
+        example = Example.fromText(TOPOLOGY, "stacked", root);
         Files.writeString(example.directory().resolve("compose.yaml"), COMPOSE);
         Files.writeString(example.directory().resolve("db.txt"), "canary-file");
     }
@@ -120,17 +120,17 @@ class StackTest {
     @Test
     @Order(1)
     void the_docker_client_sees_a_stack_and_the_second_plan_is_empty() throws Exception {
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(on("docker", "stack", "ls", "--format", "{{.Name}} {{.Services}}"))
+        assertThat(execOnManager("docker", "stack", "ls", "--format", "{{.Name}} {{.Services}}"))
                 .containsExactly("shop 2");
-        assertThat(on("docker", "stack", "services", "shop", "--format", "{{.Name}} {{.Replicas}}"))
+        assertThat(execOnManager("docker", "stack", "services", "shop", "--format", "{{.Name}} {{.Replicas}}"))
                 .containsExactlyInAnyOrder("shop_web 2/2", "shop_worker 1/1");
-        assertThat(on("docker", "stack", "ps", "shop", "--filter", "desired-state=running", "-q"))
+        assertThat(execOnManager("docker", "stack", "ps", "shop", "--filter", "desired-state=running", "-q"))
                 .hasSize(3);
-        assertThat(inTheWeb("cat /run/secrets/db /www/index.html; stat -c %a /run/secrets/db"))
+        assertThat(execInWebTask("cat /run/secrets/db /www/index.html; stat -c %a /run/secrets/db"))
                 .contains("canary-filehello400");
-        assertThat(on(
+        assertThat(execOnManager(
                         "docker",
                         "service",
                         "inspect",
@@ -138,9 +138,9 @@ class StackTest {
                         "--format",
                         "{{range .Spec.TaskTemplate.Networks}}{{.Aliases}}{{end}}"))
                 .containsExactly("[web www]");
-        assertThat(on("docker", "volume", "ls", "-q", "--filter", "label=com.docker.stack.namespace=shop"))
+        assertThat(execOnManager("docker", "volume", "ls", "-q", "--filter", "label=com.docker.stack.namespace=shop"))
                 .containsExactly("shop_data");
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
     }
 
     @Test
@@ -152,11 +152,11 @@ class StackTest {
                 example.directory().resolve("compose.yaml"),
                 compose.substring(0, worker) + compose.substring(compose.indexOf("networks: { front: }")));
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(on("docker", "stack", "services", "shop", "--format", "{{.Name}}"))
+        assertThat(execOnManager("docker", "stack", "services", "shop", "--format", "{{.Name}}"))
                 .containsExactly("shop_web");
-        assertThat(on(
+        assertThat(execOnManager(
                         "docker",
                         "network",
                         "ls",
@@ -165,16 +165,16 @@ class StackTest {
                         "--format",
                         "{{.Name}}"))
                 .containsExactly("shop_front");
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
     }
 
     @Test
     @Order(3)
     void applies_several_compose_samples_together_and_the_second_plan_is_empty() throws Exception {
-        for (String kind : KINDS) {
-            Path directory = Files.createDirectories(example.directory().resolve(kind));
-            String block = "stack \"" + kind + "\" { compose = \"compose.yaml\" }";
-            try (Stream<Path> files = Files.list(COMPOSE_FILES.resolve(kind))) {
+        for (String sample : SAMPLES) {
+            Path directory = Files.createDirectories(example.directory().resolve(sample));
+            String block = "stack \"" + sample + "\" { compose = \"compose.yaml\" }";
+            try (Stream<Path> files = Files.list(COMPOSE_FILES.resolve(sample))) {
                 for (Path file : files.toList()) {
                     Files.copy(file, directory.resolve(file.getFileName()));
                 }
@@ -182,39 +182,40 @@ class StackTest {
             if (Files.exists(directory.resolve("stack.hcl"))) {
                 block = Files.readString(directory.resolve("stack.hcl"));
             }
-            example.add(block.replaceAll("\"([a-z]+[.]yaml)\"", "\"" + kind + "/$1\""));
+            example.append(block.replaceAll("\"([a-z]+[.]yaml)\"", "\"" + sample + "/$1\""));
         }
 
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(on("docker", "stack", "ls", "--format", "{{.Name}}"))
-                .hasSize(KINDS.size() + 1)
-                .allMatch(name -> name.equals("shop") || KINDS.stream().anyMatch(name::startsWith));
-        assertThat(on("docker", "service", "ls", "--format", "{{.Name}} {{.Replicas}}"))
-                .hasSizeGreaterThan(KINDS.size())
+        assertThat(execOnManager("docker", "stack", "ls", "--format", "{{.Name}}"))
+                .hasSize(SAMPLES.size() + 1)
+                .allMatch(name -> name.equals("shop") || SAMPLES.stream().anyMatch(name::startsWith));
+        assertThat(execOnManager("docker", "service", "ls", "--format", "{{.Name}} {{.Replicas}}"))
+                .hasSizeGreaterThan(SAMPLES.size())
                 .allMatch(service -> service.matches("\\S+ (\\d+)/\\1"));
-        assertThat(on("docker", "volume", "ls", "-q")).contains("data-1", "merged-volumes_two", "merged-volumes_three");
-        assertThat(example.skep().run("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(execOnManager("docker", "volume", "ls", "-q"))
+                .contains("data-1", "merged-volumes_two", "merged-volumes_three");
+        assertThat(example.skep().run("plan", "-detailed-exitcode").exitCode()).isZero();
     }
 
     @Test
     @Order(4)
     void destroy_leaves_nothing() throws Exception {
-        example.skep().must("destroy", "-auto-approve");
+        example.skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.lab().networks()).isEmpty();
     }
 
-    private List<String> on(String... words) throws InterruptedException {
-        return example.lab().on("one", words);
+    private List<String> execOnManager(String... args) throws InterruptedException {
+        return example.lab().exec("one", args);
     }
 
     /** Runs a shell command line in one running task of the web service, and returns its output as one line. */
-    private String inTheWeb(String line) throws InterruptedException {
+    private String execInWebTask(String line) throws InterruptedException {
         return String.join(
                 "",
-                on(
+                execOnManager(
                         "sh",
                         "-c",
                         "docker exec $(docker ps -q --filter label=com.docker.swarm.service.name=shop_web | head -1) sh -c '"

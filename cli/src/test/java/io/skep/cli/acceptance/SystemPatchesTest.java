@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("upgrades")
 class SystemPatchesTest {
-    private static final String MEMBER = """
+    private static final String NODE_BLOCKS = """
               engine { on_destroy = "uninstall" }
               swarm { role = each.value }
             """;
@@ -28,13 +28,13 @@ class SystemPatchesTest {
               for_each = { one = "manager", two = "worker" }
               name     = each.key
               driver "lab" {}
-            """ + MEMBER + "}\n";
+            """ + NODE_BLOCKS + "}\n";
 
     /**
      * Replaces all package repositories with one that offers a newer engine and a newer version of an installed package
      * that requires a reboot.
      */
-    private static final String RELEASE = """
+    private static final String PUBLISH_UPDATES_SCRIPT = """
             set -e
             mkdir -p /srv/archive /root/package/DEBIAN && cd /srv/archive
             pack() {
@@ -64,16 +64,16 @@ class SystemPatchesTest {
 
     @Test
     void upgrades_all_packages_except_the_engine_and_uninstalling_keeps_the_data() throws Exception {
-        Example example = Example.written(TOPOLOGY, "patches", root);
-        example.skep().must("apply", "-auto-approve");
+        Example example = Example.fromText(TOPOLOGY, "patches", root);
+        example.skep().succeed("apply", "-auto-approve");
         for (String host : List.of("one", "two")) {
-            lab.on(host, "sh", "-c", RELEASE);
+            lab.exec(host, "sh", "-c", PUBLISH_UPDATES_SCRIPT);
         }
 
-        lab.on("two", "apt-mark", "unhold", "docker.io");
-        String patched = MEMBER.replace("on_destroy", "patch_level = \"2026-12\"  on_destroy");
-        example.edit(MEMBER, patched);
-        assertThat(example.skep().must("apply", "-auto-approve"))
+        lab.exec("two", "apt-mark", "unhold", "docker.io");
+        String patched = NODE_BLOCKS.replace("on_destroy", "patch_level = \"2026-12\"  on_destroy");
+        example.edit(NODE_BLOCKS, patched);
+        assertThat(example.skep().succeed("apply", "-auto-approve"))
                 .containsSubsequence(
                         "Drain two",
                         "rebooting two",
@@ -83,18 +83,18 @@ class SystemPatchesTest {
                         "overlay traffic flows to and from one");
 
         for (String host : List.of("one", "two")) {
-            assertThat(String.join(" ", lab.on(host, "dpkg-query", "-W", "core", "docker.io")))
+            assertThat(String.join(" ", lab.exec(host, "dpkg-query", "-W", "core", "docker.io")))
                     .startsWith("core\t2 docker.io\t20.10.");
-            assertThat(lab.on(host, "ls", "/run")).doesNotContain("before");
+            assertThat(lab.exec(host, "ls", "/run")).doesNotContain("before");
         }
         assertThat(lab.nodes("one")).isEqualTo(Map.of("one", "Ready Active Leader", "two", "Ready Active"));
-        example.skep().must("plan", "-detailed-exitcode");
+        example.skep().succeed("plan", "-detailed-exitcode");
 
         example.edit(patched, "");
-        example.skep().must("apply", "-auto-approve");
+        example.skep().succeed("apply", "-auto-approve");
 
-        assertThat(lab.on("two", "sh", "-c", "command -v dockerd; pidof dockerd; apt-mark showhold; dpkg --audit"))
+        assertThat(lab.exec("two", "sh", "-c", "command -v dockerd; pidof dockerd; apt-mark showhold; dpkg --audit"))
                 .isEmpty();
-        assertThat(lab.on("two", "ls", "/var/lib/docker/volumes")).contains("precious");
+        assertThat(lab.exec("two", "ls", "/var/lib/docker/volumes")).contains("precious");
     }
 }

@@ -31,17 +31,17 @@ class TutorialTest {
         Lab lab = new Lab("tutorial");
         lab.removeAll();
         try {
-            String printed = new Shell(
+            String output = new Shell(
                             directory, Map.of("no_proxy", "127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"))
                     .with("LAUNCHER", Skep.LAUNCHER)
                     .succeed(script);
 
-            assertThat(printed.lines()).containsSubsequence("Hello", "Howdy");
-            String newer = Files.readString(directory.resolve("tutorial/engine.auto.skepvars"))
+            assertThat(output.lines()).containsSubsequence("Hello", "Howdy");
+            String newerVersion = Files.readString(directory.resolve("tutorial/engine.auto.skepvars"))
                     .split("\"", -1)[1];
-            assertThat(newer).matches("\\d+\\.\\d+").isNotEqualTo("26.1");
+            assertThat(newerVersion).matches("\\d+\\.\\d+").isNotEqualTo("26.1");
             for (String node : List.of("alpha", "bravo", "charlie")) {
-                assertThat(printed).containsPattern(node + " +\\w+ +ready +active +" + Pattern.quote(newer));
+                assertThat(output).containsPattern(node + " +\\w+ +ready +active +" + Pattern.quote(newerVersion));
             }
             assertThat(lab.hosts()).isEmpty();
             assertThat(lab.networks()).isEmpty();

@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeTest {
 
-    private static final String OLD = "26.1";
+    private static final String OLD_VERSION = "26.1";
     private static final int REPLICAS = 2;
     private static final List<String> HOSTS = List.of("m1", "m2", "m3", "w1", "w2");
 
@@ -113,19 +113,19 @@ class UpgradeTest {
     private static Path root;
 
     private Example example;
-    private String newer = "";
+    private String newVersion = "";
     private final SortedMap<String, String> addresses = new TreeMap<>();
 
     @BeforeAll
     void createSwarmWithOlderEngine() throws Exception {
-        example = Example.written(TOPOLOGY, "upgrade", root);
-        example.skep().must("apply", "-auto-approve");
+        example = Example.fromText(TOPOLOGY, "upgrade", root);
+        example.skep().succeed("apply", "-auto-approve");
         for (String host : HOSTS) {
             addresses.put(host, example.lab().address(host));
-            newer = example.lab().offerNewerEngine(host);
+            newVersion = example.lab().offerNewerEngine(host);
         }
-        assertThat(versions().values()).allMatch(version -> version.startsWith(OLD));
-        example.edit("version    = \"" + OLD + "\"", "version    = \"" + newer + "\"");
+        assertThat(versions().values()).allMatch(version -> version.startsWith(OLD_VERSION));
+        example.edit("version    = \"" + OLD_VERSION + "\"", "version    = \"" + newVersion + "\"");
     }
 
     @AfterAll
@@ -140,7 +140,7 @@ class UpgradeTest {
     void rolls_back_a_failed_canary_and_leaves_the_other_hosts_unchanged() throws Exception {
         // Allow only the older engine to start on the canary.
         example.lab()
-                .on(
+                .exec(
                         "w2",
                         "sh",
                         "-c",
@@ -149,67 +149,72 @@ class UpgradeTest {
                                 + " && printf '[Service]\\nExecStartPre=/usr/local/sbin/only-26\\n'"
                                 + " > /etc/systemd/system/docker.service.d/99-breaks.conf");
 
-        Finished stopped;
+        Result result;
         List<Throwable> failures;
-        try (Watch<SortedMap<String, String>> quorum = Watch.every(Duration.ofSeconds(1), this::nodesWithAQuorum);
+        try (BackgroundPoller<SortedMap<String, String>> quorum =
+                        BackgroundPoller.every(Duration.ofSeconds(1), this::nodesAssertingQuorum);
                 Client client = new Client()) {
-            stopped = example.skep().run("apply", "-auto-approve");
+            result = example.skep().run("apply", "-auto-approve");
             failures = quorum.failures();
-            client.answeredAlways();
+            client.assertAllRequestsSucceeded();
         }
 
-        assertThat(stopped.exit()).as(stopped.text()).isNotZero();
-        assertThat(stopped.text())
-                .contains("w2", "skep rolled back to Docker Engine " + OLD, "The upgrade has stopped");
+        assertThat(result.exitCode()).as(result.text()).isNotZero();
+        assertThat(result.text())
+                .contains("w2", "skep rolled back to Docker Engine " + OLD_VERSION, "The upgrade has stopped");
         assertThat(failures).isEmpty();
-        assertThat(versions().values()).allMatch(version -> version.startsWith(OLD));
-        allNodesAreBack();
-        example.lab().on("w2", "rm", "/etc/systemd/system/docker.service.d/99-breaks.conf");
+        assertThat(versions().values()).allMatch(version -> version.startsWith(OLD_VERSION));
+        awaitAllNodesReady();
+        example.lab().exec("w2", "rm", "/etc/systemd/system/docker.service.d/99-breaks.conf");
     }
 
     @Test
     @Order(2)
     void upgrades_all_hosts_without_failing_a_client_request() throws Exception {
         String leader = leader();
-        try (Watch<SortedMap<String, String>> nodes = Watch.every(Duration.ofSeconds(1), this::nodesWithAQuorum);
-                Watch<Long> managers = Watch.every(Duration.ofMillis(250), this::listeningManagers);
-                Watch<Integer> tasks = Watch.every(Duration.ofMillis(500), this::running);
+        try (BackgroundPoller<SortedMap<String, String>> nodes =
+                        BackgroundPoller.every(Duration.ofSeconds(1), this::nodesAssertingQuorum);
+                BackgroundPoller<Long> managers =
+                        BackgroundPoller.every(Duration.ofMillis(250), this::countListeningManagers);
+                BackgroundPoller<Integer> tasks =
+                        BackgroundPoller.every(Duration.ofMillis(500), this::countRunningTasks);
                 Client client = new Client()) {
-            String said = example.skep().must("apply", "-auto-approve");
+            String output = example.skep().succeed("apply", "-auto-approve");
 
-            client.answeredAlways();
+            client.assertAllRequestsSucceeded();
             assertThat(nodes.failures()).extracting(Throwable::getMessage).isEmpty();
-            assertThat(managers.seen())
+            assertThat(managers.values())
                     .as("managers that accept connections from other managers")
                     .containsOnly(2L, 3L);
-            assertThat(tasks.seen()).as("tasks that serve requests").allMatch(running -> running >= REPLICAS);
-            assertThat(HOSTS.stream().sorted(Comparator.comparingInt(host -> said.indexOf("Drain " + host + " before"))))
+            assertThat(tasks.values()).as("tasks that serve requests").allMatch(running -> running >= REPLICAS);
+            assertThat(HOSTS.stream()
+                            .sorted(Comparator.comparingInt(host -> output.indexOf("Drain " + host + " before"))))
                     .as("hosts in the order in which they were drained")
                     .startsWith("w2", "w1")
                     .endsWith(leader);
-            assertThat(said).contains("Drain w2 before its engine restarts");
+            assertThat(output).contains("Drain w2 before its engine restarts");
         }
 
-        assertThat(versions().values()).allMatch(version -> version.startsWith(newer));
-        allNodesAreBack();
-        assertThat(example.lab().replicasWithinAMinute("m1", "web", REPLICAS + "/" + REPLICAS))
+        assertThat(versions().values()).allMatch(version -> version.startsWith(newVersion));
+        awaitAllNodesReady();
+        assertThat(example.lab().awaitReplicas("m1", "web", REPLICAS + "/" + REPLICAS))
                 .isEqualTo(REPLICAS + "/" + REPLICAS);
-        Finished plan = example.skep().run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.text()).isZero();
+        Result plan = example.skep().run("plan", "-detailed-exitcode");
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
 
     @Test
     @Order(3)
     void destroy_leaves_nothing() throws Exception {
-        example.skep().must("destroy", "-auto-approve");
+        example.skep().succeed("destroy", "-auto-approve");
 
         assertThat(example.lab().hosts()).isEmpty();
         assertThat(example.lab().networks()).isEmpty();
     }
 
     /** Waits until all nodes are ready. A new leader does not know a node's status until that node has contacted it. */
-    private void allNodesAreBack() throws Exception {
-        Lab.withinAMinute("all nodes are ready", () -> {
+    private void awaitAllNodesReady() throws Exception {
+        Lab.await("all nodes are ready", () -> {
             assertThat(example.lab().nodes("m1"))
                     .hasSize(5)
                     .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
@@ -229,14 +234,14 @@ class UpgradeTest {
      * Returns the nodes and asserts that the managers have a quorum. A failed check is retried once, because a new
      * leader reports a manager as unreachable until it has contacted it.
      */
-    private SortedMap<String, String> nodesWithAQuorum() throws InterruptedException {
-        SortedMap<String, String> nodes = answeringNodes();
+    private SortedMap<String, String> nodesAssertingQuorum() throws InterruptedException {
+        SortedMap<String, String> nodes = nodesFromAnyManager();
         try {
-            Quorum.kept(nodes);
-        } catch (AssertionError missed) {
+            Quorum.assertHeld(nodes);
+        } catch (AssertionError e) {
             Thread.sleep(2000);
-            nodes = answeringNodes();
-            Quorum.kept(nodes);
+            nodes = nodesFromAnyManager();
+            Quorum.assertHeld(nodes);
         }
         return nodes;
     }
@@ -244,33 +249,33 @@ class UpgradeTest {
     /**
      * Returns the nodes as reported by any manager that responds. A manager cannot respond while its engine restarts.
      */
-    private SortedMap<String, String> answeringNodes() throws InterruptedException {
-        AssertionError last = new AssertionError("no manager was queried");
+    private SortedMap<String, String> nodesFromAnyManager() throws InterruptedException {
+        AssertionError lastFailure = new AssertionError("no manager was queried");
         for (int second = 0; second < 30; second++) {
             for (String manager : List.of("m1", "m2", "m3")) {
                 try {
                     return example.lab().nodes(manager);
-                } catch (AssertionError silent) {
-                    last = silent;
+                } catch (AssertionError e) {
+                    lastFailure = e;
                 }
             }
             Thread.sleep(1000);
         }
-        throw last;
+        throw lastFailure;
     }
 
     /**
      * Counts the managers that listen on the swarm port. This shows whether a quorum exists even during a leader
      * election, when no manager can list the nodes.
      */
-    private long listeningManagers() {
-        return Stream.of("m1", "m2", "m3").filter(this::listens).count();
+    private long countListeningManagers() {
+        return Stream.of("m1", "m2", "m3").filter(this::isListening).count();
     }
 
-    private boolean listens(String manager) {
+    private boolean isListening(String manager) {
         try (Socket _ = new Socket(addresses.get(manager), 2377)) {
             return true;
-        } catch (IOException closed) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -279,13 +284,13 @@ class UpgradeTest {
      * Counts the service's running tasks by probing each host. A task that moves during the probes can be missed, so a
      * low count is retried once.
      */
-    private int running() {
-        int running = serving();
-        return running < REPLICAS ? serving() : running;
+    private int countRunningTasks() {
+        int running = countServingHosts();
+        return running < REPLICAS ? countServingHosts() : running;
     }
 
-    private int serving() {
-        return (int) HOSTS.stream().filter(this::answers).count();
+    private int countServingHosts() {
+        return (int) HOSTS.stream().filter(this::isServing).count();
     }
 
     private SortedMap<String, String> versions() throws InterruptedException {
@@ -294,13 +299,13 @@ class UpgradeTest {
             versions.put(
                     host,
                     example.lab()
-                            .on(host, "docker", "version", "--format", "{{.Server.Version}}")
+                            .exec(host, "docker", "version", "--format", "{{.Server.Version}}")
                             .getFirst());
         }
         return versions;
     }
 
-    private boolean answers(String host) {
+    private boolean isServing(String host) {
         try {
             HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + addresses.get(host) + ":8080/")
                     .toURL()
@@ -314,7 +319,7 @@ class UpgradeTest {
             } finally {
                 connection.disconnect();
             }
-        } catch (IOException silent) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -322,21 +327,21 @@ class UpgradeTest {
     /** Sends twenty requests per second. Like a load balancer, it tries the next host if one does not respond. */
     private final class Client implements AutoCloseable {
 
-        private final AtomicInteger asked = new AtomicInteger();
-        private final Watch<Boolean> answered = Watch.every(Duration.ofMillis(50), () -> {
-            asked.incrementAndGet();
-            return HOSTS.stream().anyMatch(UpgradeTest.this::answers);
+        private final AtomicInteger requestCount = new AtomicInteger();
+        private final BackgroundPoller<Boolean> responses = BackgroundPoller.every(Duration.ofMillis(50), () -> {
+            requestCount.incrementAndGet();
+            return HOSTS.stream().anyMatch(UpgradeTest.this::isServing);
         });
 
-        void answeredAlways() {
-            assertThat(asked).hasValueGreaterThan(100);
-            assertThat(answered.failures()).isEmpty();
-            assertThat(answered.seen()).as("of %s requests", asked).containsExactly(true);
+        void assertAllRequestsSucceeded() {
+            assertThat(requestCount).hasValueGreaterThan(100);
+            assertThat(responses.failures()).isEmpty();
+            assertThat(responses.values()).as("of %s requests", requestCount).containsExactly(true);
         }
 
         @Override
         public void close() {
-            answered.close();
+            responses.close();
         }
     }
 }

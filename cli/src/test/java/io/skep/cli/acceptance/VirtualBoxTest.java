@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.acceptance.LocalCommand.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Creates and destroys a swarm with the real VBoxManage. The lab hosts of a {@link Hypervisor} run in place of its
+ * Creates and destroys a swarm with the real VBoxManage. The lab hosts of a {@link FakeHypervisor} run in place of its
  * virtual machines.
  */
 @Tag("slow")
@@ -41,48 +41,48 @@ class VirtualBoxTest {
     private Path root;
 
     private final Lab lab = new Lab("boxes-machines");
-    private Hypervisor hypervisor;
-    private Watch<Integer> running;
+    private FakeHypervisor hypervisor;
+    private BackgroundPoller<Integer> hostSync;
 
     @BeforeEach
     void startVirtualBox() throws Exception {
-        hypervisor = new Hypervisor(root, lab);
-        Finished started = new LocalCommand(HOME, "bin/virtualbox.sh", "start", root.toString()).run();
-        running = Watch.every(Duration.ofSeconds(1), hypervisor::follow);
-        assertThat(started.exit()).as(started.text()).isZero();
+        hypervisor = new FakeHypervisor(root, lab);
+        Result started = new LocalCommand(HOME, "bin/virtualbox.sh", "start", root.toString()).run();
+        hostSync = BackgroundPoller.every(Duration.ofSeconds(1), hypervisor::syncHosts);
+        assertThat(started.exitCode()).as(started.text()).isZero();
         Files.write(root.resolve("empty.img"), new byte[1 << 20]);
     }
 
     @AfterEach
     void stopVirtualBoxAndRemoveHosts() throws InterruptedException {
-        running.close();
+        hostSync.close();
         new LocalCommand(HOME, "bin/virtualbox.sh", "stop", root.toString()).run();
         lab.removeAll();
     }
 
     @Test
     void creates_a_swarm_of_two_machines_and_destroy_leaves_nothing() throws Exception {
-        Skep skep = skep(Example.written(TOPOLOGY, "boxes", root));
+        Skep skep = skep(Example.fromText(TOPOLOGY, "boxes", root));
 
-        skep.must("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
-        assertThat(running.failures()).isEmpty();
-        assertThat(hypervisor.ask("list", "vms")).contains("boxes-alpha", "boxes-bravo");
+        assertThat(hostSync.failures()).isEmpty();
+        assertThat(hypervisor.vboxManage("list", "vms")).contains("boxes-alpha", "boxes-bravo");
         assertThat(lab.nodes("alpha")).isEqualTo(Map.of("alpha", "Ready Active Leader", "bravo", "Ready Active"));
-        assertThat(skep.must("plan", "-detailed-exitcode")).contains("No changes");
+        assertThat(skep.succeed("plan", "-detailed-exitcode")).contains("No changes");
 
-        skep.must("destroy", "-auto-approve");
+        skep.succeed("destroy", "-auto-approve");
 
-        assertThat(hypervisor.follow()).isZero();
+        assertThat(hypervisor.syncHosts()).isZero();
         for (String kind : List.of("vms", "hdds", "dvds")) {
-            assertThat(hypervisor.ask("list", kind)).doesNotContain("boxes-");
+            assertThat(hypervisor.vboxManage("list", kind)).doesNotContain("boxes-");
         }
         assertThat(root.resolve("VirtualBox VMs")).isEmptyDirectory();
     }
 
     @Test
     void the_example_is_planned() throws Exception {
-        assertThat(skep(Example.copied("virtualbox", "boxes", root)).must("plan"))
+        assertThat(skep(Example.copyOf("virtualbox", "boxes", root)).succeed("plan"))
                 .contains("host.manager will be created");
     }
 
@@ -90,8 +90,8 @@ class VirtualBoxTest {
     void machines_created_with_docker_machine_flags_reach_each_other() throws Exception {
         Skep skep = skep(new Example(root, "none"));
 
-        assertThat(skep.must("machine", "create", "-d", "virtualbox", "sw1")).contains("Docker is up and running!");
-        assertThat(skep.must(
+        assertThat(skep.succeed("machine", "create", "-d", "virtualbox", "sw1")).contains("Docker is up and running!");
+        assertThat(skep.succeed(
                         "machine",
                         "create",
                         "--virtualbox-memory=2048",
@@ -100,33 +100,33 @@ class VirtualBoxTest {
                         "sw2"))
                 .contains("--virtualbox-no-vtx-check is ignored");
 
-        assertThat(hypervisor.ask("showvminfo", "machine-sw2", "--machinereadable"))
+        assertThat(hypervisor.vboxManage("showvminfo", "machine-sw2", "--machinereadable"))
                 .contains("memory=2048", "hostonlyadapter2=\"vboxnet0\"", "SharedFolderNameMachineMapping1=\"src\"");
-        assertThat(skep.must("machine", "ls", "-t", "60"))
+        assertThat(skep.succeed("machine", "ls", "-t", "60"))
                 .containsPattern("sw1 +- +virtualbox +Running +tcp://192.168.\\d+.11:2376 +v")
                 .containsPattern("sw2 +- +virtualbox +Running +tcp://192.168.\\d+.12:2376 +v");
-        skep.must("machine", "ssh", "sw1", "docker swarm init");
+        skep.succeed("machine", "ssh", "sw1", "docker swarm init");
         String token =
-                lab.on("sw1", "docker", "swarm", "join-token", "-q", "worker").getFirst();
-        skep.must(
+                lab.exec("sw1", "docker", "swarm", "join-token", "-q", "worker").getFirst();
+        skep.succeed(
                 "machine",
                 "ssh",
                 "sw2",
                 "docker swarm join --token " + token + " "
-                        + skep.must("machine", "ip", "sw1").strip());
+                        + skep.succeed("machine", "ip", "sw1").strip());
         assertThat(lab.nodes("sw1")).containsOnlyKeys("sw1", "sw2");
 
-        for (String off : List.of("stop", "kill")) {
-            skep.must("machine", off, "sw2");
-            assertThat(hypervisor.follow()).isOne();
-            assertThat(skep.must("machine", "status", "sw2")).isEqualTo("Stopped\n");
-            hypervisor.ask("modifyvm", "machine-sw2", "--memory", "3072");
-            skep.must("machine", "start", "sw2");
-            assertThat(hypervisor.ask("showvminfo", "machine-sw2", "--machinereadable"))
+        for (String stopCommand : List.of("stop", "kill")) {
+            skep.succeed("machine", stopCommand, "sw2");
+            assertThat(hypervisor.syncHosts()).isOne();
+            assertThat(skep.succeed("machine", "status", "sw2")).isEqualTo("Stopped\n");
+            hypervisor.vboxManage("modifyvm", "machine-sw2", "--memory", "3072");
+            skep.succeed("machine", "start", "sw2");
+            assertThat(hypervisor.vboxManage("showvminfo", "machine-sw2", "--machinereadable"))
                     .contains("memory=3072");
         }
-        skep.must("machine", "rm", "-y", "sw1", "sw2");
-        assertThat(hypervisor.ask("list", "vms")).doesNotContain("machine-");
+        skep.succeed("machine", "rm", "-y", "sw1", "sw2");
+        assertThat(hypervisor.vboxManage("list", "vms")).doesNotContain("machine-");
     }
 
     private Skep skep(Example example) {

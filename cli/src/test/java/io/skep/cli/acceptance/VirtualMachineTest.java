@@ -2,8 +2,8 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
-import io.skep.cli.acceptance.LocalCommand.Running;
+import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -78,29 +78,29 @@ class VirtualMachineTest {
             """;
 
     private static final Path HOME = Path.of(System.getProperty("skep.home"));
-    private static final Path MACHINE =
+    private static final Path MACHINE_DIRECTORY =
             Path.of(System.getProperty("user.home"), ".local", "share", "skep", "qemu", "imitated-alpha");
-    private static final Duration LONGEST = Duration.ofMinutes(60);
+    private static final Duration TIMEOUT = Duration.ofMinutes(60);
 
     @TempDir
     private static Path root;
 
     private int port;
     private Skep skep;
-    private OwnHost alpha;
+    private OwnKernelHost alpha;
 
     @BeforeAll
     void buildCloudImage() throws IOException, InterruptedException {
-        Finished made = new LocalCommand(HOME, "bin/cloud-image.sh", "trixie", "target/images").run();
-        assertThat(made.exit()).as(made.text()).isZero();
-        String image = made.text().lines().toList().getLast();
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
+        Result build = new LocalCommand(HOME, "bin/cloud-image.sh", "trixie", "target/images").run();
+        assertThat(build.exitCode()).as(build.text()).isZero();
+        String image = build.text().lines().toList().getLast();
+        try (ServerSocket socket = new ServerSocket(0)) {
+            port = socket.getLocalPort();
         }
-        Example example = Example.written(TOPOLOGY, "imitated", root);
+        Example example = Example.fromText(TOPOLOGY, "imitated", root);
         skep = example.skep(
                 Map.of("SKEP_VAR_image", HOME.resolve(image).toString(), "SKEP_VAR_port", Integer.toString(port)));
-        alpha = new OwnHost(example, "alpha");
+        alpha = new OwnKernelHost(example, "alpha");
         removeMachine();
     }
 
@@ -112,24 +112,24 @@ class VirtualMachineTest {
     @Test
     @Order(1)
     void a_machine_booted_from_a_cloud_image_becomes_a_node_that_serves_requests() throws Exception {
-        shown("apply", "-auto-approve");
+        succeedStreaming("apply", "-auto-approve");
 
-        assertThat(alpha.on("systemd-detect-virt; uname -r")).first().isEqualTo("qemu");
+        assertThat(alpha.exec("systemd-detect-virt; uname -r")).first().isEqualTo("qemu");
         assertThat(
-                        alpha.on(
+                        alpha.exec(
                                 "sudo docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}} {{.ManagerStatus}}'"))
                 .containsExactly("alpha Ready Active Leader");
-        assertThat(alpha.on("sudo docker service ls --format '{{.Name}} {{.Replicas}}'"))
+        assertThat(alpha.exec("sudo docker service ls --format '{{.Name}} {{.Replicas}}'"))
                 .containsExactly("web 1/1");
-        assertThat(answer()).as("through the routing mesh").isEqualTo("here\n");
+        assertThat(fetchPage()).as("through the routing mesh").isEqualTo("here\n");
     }
 
     @Test
     @Order(2)
     void the_second_plan_is_empty() throws Exception {
-        Finished plan = shownToItsEnd("plan", "-detailed-exitcode");
+        Result plan = runStreaming("plan", "-detailed-exitcode");
 
-        assertThat(plan.exit()).as(plan.text()).isZero();
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
         assertThat(plan.text()).contains("No changes");
     }
 
@@ -137,12 +137,12 @@ class VirtualMachineTest {
     @Order(3)
     void the_machine_starts_again_after_a_shutdown_and_after_a_kill() throws Exception {
         for (String kill : List.of("-kill=false", "-kill")) {
-            ProcessHandle before = process();
-            shown("stop", kill, "-all", "-auto-approve");
+            ProcessHandle before = qemuProcess();
+            succeedStreaming("stop", kill, "-all", "-auto-approve");
             before.onExit().get(1, TimeUnit.MINUTES);
 
-            shown("start", "-all", "-auto-approve");
-            assertThat(alpha.on("sudo docker node ls --format '{{.Hostname}}'; sync"))
+            succeedStreaming("start", "-all", "-auto-approve");
+            assertThat(alpha.exec("sudo docker node ls --format '{{.Hostname}}'; sync"))
                     .containsExactly("alpha");
         }
     }
@@ -150,25 +150,25 @@ class VirtualMachineTest {
     @Test
     @Order(4)
     void destroy_leaves_nothing() throws Exception {
-        ProcessHandle process = process();
+        ProcessHandle process = qemuProcess();
         assertThat(process.isAlive()).isTrue();
 
-        shown("destroy", "-auto-approve");
+        succeedStreaming("destroy", "-auto-approve");
 
         // An exited process counts as alive until this machine's init process has reaped it.
         process.onExit().get(1, TimeUnit.MINUTES);
-        assertThat(MACHINE).doesNotExist();
-        assertThat(skep.must("state", "list").strip()).isEmpty();
+        assertThat(MACHINE_DIRECTORY).doesNotExist();
+        assertThat(skep.succeed("state", "list").strip()).isEmpty();
     }
 
     @Test
     @Order(5)
     void the_example_is_planned() throws Exception {
-        assertThat(Example.copied("qemu", "imitated-example", root).skep().must("plan"))
+        assertThat(Example.copyOf("qemu", "imitated-example", root).skep().succeed("plan"))
                 .contains("will be created");
     }
 
-    private String answer() throws IOException, InterruptedException {
+    private String fetchPage() throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
                     .timeout(Duration.ofMinutes(2))
@@ -177,33 +177,35 @@ class VirtualMachineTest {
         }
     }
 
-    private void shown(String... words) throws IOException, InterruptedException {
-        Finished finished = shownToItsEnd(words);
-        assertThat(finished.exit()).as(finished.text()).isZero();
+    private void succeedStreaming(String... args) throws IOException, InterruptedException {
+        Result result = runStreaming(args);
+        assertThat(result.exitCode()).as(result.text()).isZero();
     }
 
     /** Runs skep and streams its output, because minutes of silence would look like a hang. */
-    private Finished shownToItsEnd(String... words) throws IOException, InterruptedException {
-        long end = System.nanoTime() + LONGEST.toNanos();
-        System.out.println("$ skep " + String.join(" ", words));
-        Running running = skep.start(words);
-        int told = 0;
-        boolean ended = false;
-        while (!ended) {
-            ended = running.process().waitFor(2, TimeUnit.SECONDS);
-            byte[] said = Files.readAllBytes(running.output());
-            System.out.print(new String(Arrays.copyOfRange(said, told, said.length), StandardCharsets.UTF_8));
+    private Result runStreaming(String... args) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        System.out.println("$ skep " + String.join(" ", args));
+        RunningProcess running = skep.start(args);
+        int printedBytes = 0;
+        boolean exited = false;
+        while (!exited) {
+            exited = running.process().waitFor(2, TimeUnit.SECONDS);
+            byte[] output = Files.readAllBytes(running.output());
+            System.out.print(
+                    new String(Arrays.copyOfRange(output, printedBytes, output.length), StandardCharsets.UTF_8));
             System.out.flush();
-            told = said.length;
-            if (System.nanoTime() > end) {
+            printedBytes = output.length;
+            if (System.nanoTime() > deadline) {
                 running.process().destroyForcibly().waitFor();
             }
         }
-        return running.finished();
+        return running.await();
     }
 
-    private static ProcessHandle process() throws IOException {
-        long pid = Long.parseLong(Files.readString(MACHINE.resolve("pid")).strip());
+    private static ProcessHandle qemuProcess() throws IOException {
+        long pid = Long.parseLong(
+                Files.readString(MACHINE_DIRECTORY.resolve("pid")).strip());
         return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("the virtual machine is not running"));
     }
 
@@ -213,6 +215,6 @@ class VirtualMachineTest {
                 pid=$(cat "$0/pid" 2> /dev/null) && grep -qas imitated-alpha "/proc/$pid/cmdline" && kill "$pid"
                 rm -rf "$0"
                 """;
-        new LocalCommand(HOME, "sh", "-c", line, MACHINE.toString()).run();
+        new LocalCommand(HOME, "sh", "-c", line, MACHINE_DIRECTORY.toString()).run();
     }
 }

@@ -73,7 +73,7 @@ final class ArchiveFixtures {
     }
 
     private static BackupFile backup(byte[] archive, String unlockKey) {
-        BackupMetadata facts = new BackupMetadata(
+        BackupMetadata metadata = new BackupMetadata(
                 "shop",
                 "00000000-0000-4000-8000-000000000001",
                 "cluster1",
@@ -87,7 +87,7 @@ final class ArchiveFixtures {
                 List.of("alpha (manager)", "bravo (manager)", "charlie (manager)"),
                 sha256(archive),
                 archive.length);
-        return new BackupFile(facts, archive);
+        return new BackupFile(metadata, archive);
     }
 
     private static void writeBundles(Project project, Project parts) throws IOException, InterruptedException {

@@ -32,14 +32,14 @@ class JavaApiTest {
                     .map(JavaApiTest::forCallers)
                     .collect(Collectors.toSet());
 
-            if (!isIn(Set.of(type.kind()), released.kind())) {
+            if (!containsDeclaration(Set.of(type.kind()), released.kind())) {
                 removed.add(type.name() + " is no longer a " + released.kind());
             }
             released.supertypes().stream()
                     .filter(supertype -> !names.contains(supertype))
                     .forEach(supertype -> removed.add(type.name() + " is no longer a " + supertype));
             released.members().stream()
-                    .filter(member -> !isIn(members, forCallers(member)))
+                    .filter(member -> !containsDeclaration(members, forCallers(member)))
                     .forEach(member -> removed.add(type.name() + ": " + member));
         }
         assertThat(removed).as("removed or changed").isEmpty();
@@ -105,7 +105,7 @@ class JavaApiTest {
     }
 
     /** Returns whether a released declaration still exists. A declaration may lose {@code final}, but not gain it. */
-    private static boolean isIn(Set<String> current, String released) {
+    private static boolean containsDeclaration(Set<String> current, String released) {
         return current.contains(released) || current.contains(released.replace(" final ", " "));
     }
 }

@@ -70,8 +70,8 @@ final class MachineStoreFixture {
         };
         PrintWriter writer = new PrintWriter(output);
         FakePace clock = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.KIND)) {
-            CommandContext surroundings = new CommandContext(
+        try (SimulatedWorld world = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.KIND)) {
+            CommandContext commandContext = new CommandContext(
                     InputStream.nullInputStream(),
                     writer,
                     writer,
@@ -80,7 +80,7 @@ final class MachineStoreFixture {
                             "HOME", project.directory().toString()),
                     _ -> Terminal.NONE,
                     clock,
-                    () -> Components.real().simulateAllHosts(context));
+                    () -> Components.real().simulateAllHosts(world));
             List<String> command = List.of(
                     "machine",
                     "create",
@@ -92,7 +92,7 @@ final class MachineStoreFixture {
                     "--engine-label=tier=web",
                     "--engine-storage-driver=overlay2",
                     "web");
-            if (Main.run(command, surroundings) != 0) {
+            if (Main.run(command, commandContext) != 0) {
                 throw new IllegalStateException(output.toString());
             }
         }

@@ -78,7 +78,7 @@ final class ProjectFixtures {
     private static void writeLocked(Project project) throws IOException, InterruptedException {
         project.run("apply", "-auto-approve");
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        CommandContext surroundings = new CommandContext(
+        CommandContext context = new CommandContext(
                 InputStream.nullInputStream(),
                 discarded,
                 discarded,
@@ -87,13 +87,14 @@ final class ProjectFixtures {
                 new FakePace(),
                 Components::real);
         Path state = project.file(".skep/state");
-        List<Path> held;
-        try (StateLock _ = SkepCommand.inDirectory(project.directory(), surroundings).store().lock("apply", Duration.ZERO)) {
-            held = files(state);
+        List<Path> filesWhileLocked;
+        try (StateLock _ =
+                SkepCommand.inDirectory(project.directory(), context).store().lock("apply", Duration.ZERO)) {
+            filesWhileLocked = files(state);
         }
         // Releasing the lock only adds a marker file.
         for (Path file : files(state)) {
-            if (!held.contains(file)) {
+            if (!filesWhileLocked.contains(file)) {
                 Files.delete(file);
             }
         }

@@ -40,9 +40,9 @@ class StoredNamesTest {
     void every_step_change_and_journal_entry_has_a_stored_name() {
         List<Class<?>> stored = new ArrayList<>();
         for (JavaClass type : new ClassFileImporter().importPackages("io.skep")) {
-            boolean named =
+            boolean needsStoredName =
                     Stream.of(Step.class, Change.class, JournalEntry.class).anyMatch(type::isAssignableTo);
-            if (named && !type.isInterface() && isMainCode(type)) {
+            if (needsStoredName && !type.isInterface() && isMainCode(type)) {
                 stored.add(type.reflect());
             }
         }
@@ -114,8 +114,8 @@ class StoredNamesTest {
         return type == Address.class || Value.class.isAssignableFrom(type);
     }
 
-    private static String storedName(Field field, String byDefault) {
-        JsonProperty fixed = field.getAnnotation(JsonProperty.class);
-        return fixed == null ? byDefault : fixed.value();
+    private static String storedName(Field field, String defaultName) {
+        JsonProperty annotation = field.getAnnotation(JsonProperty.class);
+        return annotation == null ? defaultName : annotation.value();
     }
 }

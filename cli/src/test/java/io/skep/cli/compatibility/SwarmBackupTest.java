@@ -33,14 +33,16 @@ class SwarmBackupTest {
         Project project = project(release);
 
         BackupFile backup = BackupFile.read(
-                project.file(".skep/backups/autolocked.backup"), StateEncryption.with(new Passphrase(Project.PASSPHRASE)));
+                project.file(".skep/backups/autolocked.backup"),
+                StateEncryption.with(new Passphrase(Project.PASSPHRASE)));
 
         assertThat(backup.archive()).isEqualTo(Files.readAllBytes(project.file("raft.tar.gz")));
         assertThat(backup.metadata().unlockKey()).isEqualTo("SWMKEY-1-fixture");
         assertThat(backup.metadata().topology()).isEqualTo("shop");
         assertThat(backup.metadata().lineage()).isEqualTo("00000000-0000-4000-8000-000000000001");
         assertThat(backup.metadata().nodeId()).isEqualTo("node2");
-        assertThat(backup.metadata().nodes()).containsExactly("alpha (manager)", "bravo (manager)", "charlie (manager)");
+        assertThat(backup.metadata().nodes())
+                .containsExactly("alpha (manager)", "bravo (manager)", "charlie (manager)");
     }
 
     private Project project(Release release) throws Exception {

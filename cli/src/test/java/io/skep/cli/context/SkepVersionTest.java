@@ -12,7 +12,8 @@ class SkepVersionTest {
     @Test
     void the_version_matches_the_pom() throws IOException {
         String pom = Files.readString(Path.of(System.getProperty("skep.home"), "pom.xml"));
-        assertThat(pom.substring(0, pom.indexOf("<packaging>"))).contains("<version>" + SkepVersion.NUMBER + "</version>");
+        assertThat(pom.substring(0, pom.indexOf("<packaging>")))
+                .contains("<version>" + SkepVersion.NUMBER + "</version>");
     }
 
     @Test

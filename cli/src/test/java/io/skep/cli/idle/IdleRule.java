@@ -20,41 +20,41 @@ record IdleRule(OrderRule rule) implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext planned) {
-        return rule.apply(new Within(graph), planned);
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        return rule.apply(new UnwrappingGraph(graph), context);
     }
 
-    private record Within(StepGraph graph) implements StepGraph {
+    private record UnwrappingGraph(StepGraph graph) implements StepGraph {
         @Override
         public List<Node> steps() {
-            return graph.steps().stream().map(Within::inner).toList();
+            return graph.steps().stream().map(UnwrappingGraph::unwrap).toList();
         }
 
         @Override
         public List<Node> steps(Address address) {
-            return graph.steps(address).stream().map(Within::inner).toList();
+            return graph.steps(address).stream().map(UnwrappingGraph::unwrap).toList();
         }
 
         @Override
         public void orderAfter(Node later, Node earlier) {
-            graph.orderAfter(idle(later), idle(earlier));
+            graph.orderAfter(wrap(later), wrap(earlier));
         }
 
         @Override
         public void orderAllAfter(Collection<Node> later, Node earlier) {
-            graph.orderAllAfter(later.stream().map(Within::idle).toList(), idle(earlier));
+            graph.orderAllAfter(later.stream().map(UnwrappingGraph::wrap).toList(), wrap(earlier));
         }
 
         @Override
         public boolean comesAfter(Node later, Node earlier) {
-            return graph.comesAfter(idle(later), idle(earlier));
+            return graph.comesAfter(wrap(later), wrap(earlier));
         }
 
-        private static Node inner(Node node) {
+        private static Node unwrap(Node node) {
             return new Node(node.id(), ((IdleStep) node.step()).step());
         }
 
-        private static Node idle(Node node) {
+        private static Node wrap(Node node) {
             return new Node(node.id(), new IdleStep(node.step()));
         }
     }

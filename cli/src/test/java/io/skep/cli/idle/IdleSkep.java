@@ -27,40 +27,41 @@ import java.util.Map;
 public final class IdleSkep {
     private IdleSkep() {}
 
-    public static void main(String[] typed) {
+    public static void main(String[] args) {
         System.setProperty("picocli.disable.closures", "true");
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         System.exit(Main.run(
-                List.of(typed),
-                new CommandContext(System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), IdleSkep::components)));
+                List.of(args),
+                new CommandContext(
+                        System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), IdleSkep::components)));
     }
 
     static Components components() {
         Components real = Components.real();
         return new Components(
-                real.resourceTypes().stream().map(IdleSkep::idle).toList(),
+                real.resourceTypes().stream().map(IdleSkep::withIdleSteps).toList(),
                 real.blocks(),
                 real.rules().stream().<OrderRule>map(IdleRule::new).toList(),
                 real.connectionFactory());
     }
 
-    private static ResourceType idle(ResourceType type) {
+    private static ResourceType withIdleSteps(ResourceType type) {
         InvocationHandler handler = (_, method, arguments) -> switch (method.getName()) {
             case "planSteps" ->
                 ((List<?>) method.invoke(type, arguments))
                         .stream().map(step -> new IdleStep((Step) step)).toList();
-            case "stepClasses" -> acts(type);
+            case "stepClasses" -> stepClasses(type);
             default -> method.invoke(type, arguments);
         };
         return (ResourceType)
                 Proxy.newProxyInstance(IdleSkep.class.getClassLoader(), new Class<?>[] {ResourceType.class}, handler);
     }
 
-    private static Map<String, Class<? extends Step>> acts(ResourceType type) {
-        Map<String, Class<? extends Step>> acts = new HashMap<>(type.stepClasses());
+    private static Map<String, Class<? extends Step>> stepClasses(ResourceType type) {
+        Map<String, Class<? extends Step>> classes = new HashMap<>(type.stepClasses());
         // The name is part of each step's ID in the journal, so it is as long as the longest real step name in a fleet.
-        acts.put("AnActThatDoesNone", IdleStep.class);
-        return acts;
+        classes.put("AnActThatDoesNone", IdleStep.class);
+        return classes;
     }
 }

@@ -44,47 +44,48 @@ class IdleSkepTest {
         """;
 
     @Test
-    void idle_steps_write_the_same_journal_entries_in_the_same_order_and_no_fewer_bytes(@TempDir Path real, @TempDir Path idle)
-            throws IOException {
-        String ofReal = journal(real, Components.real());
-        String ofIdle = journal(idle, IdleSkep.components());
+    void idle_steps_write_the_same_journal_entries_in_the_same_order_and_no_fewer_bytes(
+            @TempDir Path real, @TempDir Path idle) throws IOException {
+        String fromReal = applyAndReadJournal(real, Components.real());
+        String fromIdle = applyAndReadJournal(idle, IdleSkep.components());
 
-        assertThat(outline(ofIdle)).hasSizeGreaterThan(60).isEqualTo(outline(ofReal));
-        assertThat(ofIdle.length()).isGreaterThanOrEqualTo(ofReal.length());
+        assertThat(outline(fromIdle)).hasSizeGreaterThan(60).isEqualTo(outline(fromReal));
+        assertThat(fromIdle.length()).isGreaterThanOrEqualTo(fromReal.length());
     }
 
     @Test
-    void idle_steps_have_the_same_predecessors_as_real_steps(@TempDir Path real, @TempDir Path idle) throws IOException {
-        List<String> ofReal = order(real, Components.real());
+    void idle_steps_have_the_same_predecessors_as_real_steps(@TempDir Path real, @TempDir Path idle)
+            throws IOException {
+        List<String> fromReal = stepOrder(real, Components.real());
 
-        assertThat(ofReal)
+        assertThat(fromReal)
                 .as("an ordering rule makes managers join one at a time")
                 .anyMatch(step -> step.startsWith("node.manager[2]/1") && step.contains("node.manager[1]/2"));
-        assertThat(order(idle, IdleSkep.components())).isEqualTo(ofReal);
+        assertThat(stepOrder(idle, IdleSkep.components())).isEqualTo(fromReal);
     }
 
-    private static String journal(Path directory, Components components) throws IOException {
-        type(directory, components, "apply", "-auto-approve", "-parallelism=1");
+    private static String applyAndReadJournal(Path directory, Components components) throws IOException {
+        run(directory, components, "apply", "-auto-approve", "-parallelism=1");
         return Files.readString(directory.resolve(".skep/state/journal-1.jsonl"));
     }
 
     /** Returns each planned step with its predecessors, identified by resource address and step number. */
-    private static List<String> order(Path directory, Components components) throws IOException {
-        type(directory, components, "plan", "-out=saved");
+    private static List<String> stepOrder(Path directory, Components components) throws IOException {
+        run(directory, components, "plan", "-out=saved");
         return PlanFile.read(directory.resolve("saved"), components.types()).steps().stream()
                 .map(step -> (step.id() + " after " + step.predecessors()).replaceAll("-[A-Za-z]+", ""))
                 .toList();
     }
 
-    private static void type(Path directory, Components components, String... words) throws IOException {
+    private static void run(Path directory, Components components, String... args) throws IOException {
         Files.writeString(directory.resolve("topology.hcl"), FLEET);
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said);
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output);
         CommandContext context = new CommandContext(
                 InputStream.nullInputStream(), out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> components);
         int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(words)).toList(), context);
-        assertThat(exit).as(said.toString()).isZero();
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
+        assertThat(exit).as(output.toString()).isZero();
     }
 
     /** Returns each journal entry without its checksum. String values other than resource addresses are masked. */

@@ -16,9 +16,9 @@ import java.util.TreeMap;
  * size, but contacts no host.
  */
 record IdleStep(Step step) implements Step {
-    private static final Map<String, Entries> LEARNED = Map.of(
+    private static final Map<String, Entries> OUTPUTS_BY_KIND = Map.of(
             "host",
-            host(),
+            hostOutputs(),
             "engine",
             Values.textEntries(Map.of(
                             "api_version", "1.41",
@@ -55,10 +55,10 @@ record IdleStep(Step step) implements Step {
 
     @Override
     public Entries run(ApplyContext context) {
-        return LEARNED.getOrDefault(address().kind(), Entries.NONE);
+        return OUTPUTS_BY_KIND.getOrDefault(address().kind(), Entries.NONE);
     }
 
-    private static Entries host() {
+    private static Entries hostOutputs() {
         TreeMap<String, Value> outputs = new TreeMap<>();
         Endpoint.OUTPUTS.forEach(name -> outputs.put(name, new Value.Nothing()));
         outputs.put("address", Values.text("10.0.13.100"));

@@ -47,7 +47,7 @@ class InitExampleTest {
     @ParameterizedTest
     @MethodSource("names")
     void an_example_is_complete_and_refers_to_nothing_outside_its_directory(String name) throws IOException {
-        succeed("init", "-example", name);
+        runSuccessfully("init", "-example", name);
 
         assertThat(files(directory))
                 .containsAll(files(EXAMPLES.resolve(name)).stream()
@@ -66,9 +66,9 @@ class InitExampleTest {
     @ParameterizedTest
     @MethodSource("namesWithBuiltInDrivers")
     void an_example_is_valid(String name) {
-        succeed("init", "-example", name);
+        runSuccessfully("init", "-example", name);
 
-        assertThat(succeed("validate")).contains("valid");
+        assertThat(runSuccessfully("validate")).contains("valid");
     }
 
     @Tag("lab")
@@ -80,7 +80,7 @@ class InitExampleTest {
 
     @Test
     void the_image_script_is_copied_beside_a_topology_that_runs_it() throws IOException {
-        succeed("init", "-example", "quickstart");
+        runSuccessfully("init", "-example", "quickstart");
 
         assertThat(directory.resolve("main.hcl")).content().contains("[\"sh\", \"make-image.sh\",");
         assertThat(directory.resolve("make-image.sh"))
@@ -91,8 +91,9 @@ class InitExampleTest {
     void a_missing_directory_is_created_and_the_next_command_is_quoted() {
         directory = directory.resolve("new").resolve("my lab");
 
-        assertThat(succeed("init", "-example=stack")).contains("Next, run: skep -chdir='" + directory + "' apply");
-        assertThat(succeed("apply", "-auto-approve")).contains("Apply complete");
+        assertThat(runSuccessfully("init", "-example=stack"))
+                .contains("Next, run: skep -chdir='" + directory + "' apply");
+        assertThat(runSuccessfully("apply", "-auto-approve")).contains("Apply complete");
     }
 
     @Test
@@ -101,7 +102,7 @@ class InitExampleTest {
 
         assertThat(unknown.exit()).isEqualTo(1);
         assertThat(unknown.err()).contains("Did you mean \"quickstart\"?").contains(names());
-        assertThat(succeed("init", "-example")).contains(names());
+        assertThat(runSuccessfully("init", "-example")).contains(names());
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -124,7 +125,8 @@ class InitExampleTest {
         Files.writeString(directory.resolve("README.md"), "mine");
         Files.writeString(directory.resolve(".gitignore"), ".skep/\r\nbuild");
 
-        assertThat(succeed("init", "-example", "simulated")).contains("kept     README.md", "extended .gitignore");
+        assertThat(runSuccessfully("init", "-example", "simulated"))
+                .contains("kept     README.md", "extended .gitignore");
 
         assertThat(directory.resolve("README.md")).hasContent("mine");
         assertThat(Files.readAllLines(directory.resolve(".gitignore")))
@@ -146,7 +148,7 @@ class InitExampleTest {
         return new SimulatedSkep(directory, new FakePace()).type(arguments);
     }
 
-    private String succeed(String... arguments) {
+    private String runSuccessfully(String... arguments) {
         Left result = run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();

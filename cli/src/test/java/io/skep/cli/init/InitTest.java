@@ -21,11 +21,11 @@ class InitTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of("."), new FakePace());
 
     @BeforeEach
-    void here() {
+    void setUp() {
         skep = new SimulatedSkep(directory, new FakePace());
     }
 
-    private String written() throws IOException {
+    private String readValidatedTopology() throws IOException {
         assertThat(skep.type("validate")).extracting(Left::exit).isEqualTo(0);
         assertThat(skep.type("fmt", "-check")).extracting(Left::exit).isEqualTo(0);
         return Files.readString(directory.resolve("topology.hcl"));
@@ -33,15 +33,15 @@ class InitTest {
 
     @Test
     void hosts_given_as_arguments_become_a_swarm() throws IOException {
-        Left left =
+        Left result =
                 skep.type("init", "-key=~/.ssh/id", "ssh://ann@192.0.2.1:2222", "ann@192.0.2.2", "[2001:db8::3]:22");
 
-        assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out())
                 .contains("Wrote topology.hcl: 3 hosts, including 3 managers.")
                 .contains("ssh-keyscan -p 2222 192.0.2.1 >> ~/.ssh/known_hosts")
                 .contains("Then run: ");
-        assertThat(written()).startsWith("""
+        assertThat(readValidatedTopology()).startsWith("""
                 host "host-192-0-2-1" {
                   driver "generic" {
                     address = "192.0.2.1"
@@ -59,10 +59,10 @@ class InitTest {
     void does_not_overwrite_an_existing_file() throws IOException {
         Files.writeString(directory.resolve("topology.hcl"), "swarm {}\n");
 
-        Left left = skep.type("init", "192.0.2.1");
+        Left result = skep.type("init", "192.0.2.1");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("File topology.hcl already exists");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("File topology.hcl already exists");
         assertThat(directory.resolve("topology.hcl")).hasContent("swarm {}\n");
     }
 
@@ -87,11 +87,12 @@ class InitTest {
                   IdentityFile /home/me/.vagrant/machines/beta/virtualbox/private_key
                 """);
 
-        Left left = skep.type("init", "-vagrant=vagrant");
+        Left result = skep.type("init", "-vagrant=vagrant");
 
-        assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out()).contains("2 hosts, including 1 manager", "ssh-keyscan -p 2222 127.0.0.1 >> known_hosts");
-        assertThat(written())
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out())
+                .contains("2 hosts, including 1 manager", "ssh-keyscan -p 2222 127.0.0.1 >> known_hosts");
+        assertThat(readValidatedTopology())
                 .contains("host \"alpha\"", "port        = 2222", "known_hosts = \"known_hosts\"")
                 .contains("key         = \"/home/me/my boxes/.vagrant/machines/alpha/virtualbox/private_key\"")
                 .containsOnlyOnce("role = \"worker\"");
@@ -121,24 +122,24 @@ class InitTest {
                 ansible_port=2223
                 """.replace("   ; no", ""));
 
-        Left left = skep.type("init", "-ansible=hosts.ini", "-managers=1");
+        Left result = skep.type("init", "-ansible=hosts.ini", "-managers=1");
 
-        assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out())
                 .contains("6 hosts, including 1 manager")
                 .contains("hosts.ini:5: http_port has no equivalent in skep and is ignored.")
                 .contains("hosts.ini:17: ansible_become_password is a secret and is ignored. Set password or")
                 .doesNotContain("hush");
-        String text = written();
+        String text = readValidatedTopology();
         assertThat(text)
                 .contains("host \"gate-example-org\"", "host \"web01-example-org\"", "host \"web03-example-org\"")
                 .contains("host \"db-b\"");
-        assertThat(host(text, "gate-example-org"))
+        assertThat(hostBlock(text, "gate-example-org"))
                 .contains("address = \"gate.example.org\"", "port    = 2200", "user    = \"ann\"")
                 .doesNotContain("key");
-        assertThat(host(text, "web02-example-org"))
+        assertThat(hostBlock(text, "web02-example-org"))
                 .contains("\"10.0.1.1\"", "\"ann\"", "2222", "\"~/.ssh/site\"", "worker");
-        assertThat(host(text, "db-a")).contains("address = \"db-a\"", "\"dba\"", "2223");
+        assertThat(hostBlock(text, "db-a")).contains("address = \"db-a\"", "\"dba\"", "2223");
     }
 
     @Test
@@ -161,15 +162,15 @@ class InitTest {
                         ansible_user: "{{ someone }}"
                 """);
 
-        Left left = skep.type("init", "-ansible=hosts.yaml");
+        Left result = skep.type("init", "-ansible=hosts.yaml");
 
-        assertThat(left.exit()).as(left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out())
                 .contains("hosts.yaml:15: ansible_user is an Ansible template and is ignored.")
                 .contains("The host here is the local machine");
-        String text = written();
-        assertThat(host(text, "gate")).contains("\"192.0.2.1\"", "\"ann\"", "manager");
-        assertThat(host(text, "web2")).contains("address = \"web2\"", "port    = 2222");
+        String text = readValidatedTopology();
+        assertThat(hostBlock(text, "gate")).contains("\"192.0.2.1\"", "\"ann\"", "manager");
+        assertThat(hostBlock(text, "web2")).contains("address = \"web2\"", "port    = 2222");
         assertThat(text).doesNotContain("\"here\"");
     }
 
@@ -178,7 +179,7 @@ class InitTest {
         Files.writeString(directory.resolve("hosts"), "[workers]\nw[1:3]\n[eu]\nm1\n[managers:children]\neu\n");
 
         assertThat(skep.type("init", "-ansible=hosts").out()).contains("4 hosts, including 1 manager");
-        assertThat(host(written(), "m1")).contains("\"manager\"");
+        assertThat(hostBlock(readValidatedTopology(), "m1")).contains("\"manager\"");
     }
 
     @Test
@@ -186,9 +187,11 @@ class InitTest {
         Files.writeString(directory.resolve("hosts"), "[web\nweb1\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:1: invalid section header");
         Files.writeString(directory.resolve("hosts"), "[web]\nweb[3:1]\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: the range [3:1] is empty or too large");
+        assertThat(skep.type("init", "-ansible=hosts").err())
+                .contains("hosts:2: the range [3:1] is empty or too large");
         Files.writeString(directory.resolve("hosts"), "[web]\nweb1 port\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:2: \"port\" is not a variable assignment");
+        assertThat(skep.type("init", "-ansible=hosts").err())
+                .contains("hosts:2: \"port\" is not a variable assignment");
         Files.writeString(directory.resolve("hosts"), "[a:children]\nb\n[b:children]\na\n[a]\nx\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("contain each other in a cycle");
         assertThat(skep.type("init").err()).contains("No hosts were specified.");
@@ -198,7 +201,7 @@ class InitTest {
         assertThat(directory.resolve("topology.hcl")).doesNotExist();
     }
 
-    private static String host(String text, String name) {
+    private static String hostBlock(String text, String name) {
         int start = text.indexOf("host \"" + name + "\"");
         assertThat(start).as("host %s in%n%s", name, text).isNotNegative();
         return text.substring(start, text.indexOf("\n}\n", start));

@@ -30,7 +30,8 @@ class CreateTest {
     @Test
     void replaces_the_removed_overlay_storage_driver_with_overlay2() {
         assertThat(create("web", "--engine-storage-driver", "overlay").err())
-                .contains("WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
+                .contains(
+                        "WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
         assertThat(cli.runSuccessfully("inspect", "-f", "{{.HostOptions.EngineOptions.StorageDriver}}", "web"))
                 .isEqualTo("overlay2\n");
         assertThat(create("other", "--engine-storage-driver", "btrfs").err()).isEmpty();
@@ -57,8 +58,11 @@ class CreateTest {
         }
 
         assertThat(results)
-                .allSatisfy(result -> assertThat(result.exitCode()).as(result.err()).isZero());
-        assertThat(results).filteredOn(result -> result.out().contains("Creating CA")).hasSize(1);
+                .allSatisfy(
+                        result -> assertThat(result.exitCode()).as(result.err()).isZero());
+        assertThat(results)
+                .filteredOn(result -> result.out().contains("Creating CA"))
+                .hasSize(1);
         try (MockTlsEngine engine = MockTlsEngine.start(store)) {
             cli.runSuccessfully("create", "-d", "none", "--url", engine.url(), "web");
             assertThat(cli.runSuccessfully("version", "web")).isEqualTo("28.5.2\n");

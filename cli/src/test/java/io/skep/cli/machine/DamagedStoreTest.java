@@ -79,6 +79,7 @@ class DamagedStoreTest {
 
         cli.run("regenerate-certs", "-f", "--client-certs", "m1");
         assertThat(Files.readString(file)).isNotEqualTo(expired.certificate());
-        assertThat(cli.run("create", "-d", "none", "--url", "u", "m2").exitCode()).isZero();
+        assertThat(cli.run("create", "-d", "none", "--url", "u", "m2").exitCode())
+                .isZero();
     }
 }

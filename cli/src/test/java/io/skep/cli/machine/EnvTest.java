@@ -81,8 +81,7 @@ class EnvTest {
         String address = url.substring("tcp://".length());
         assertThat(cli.run("env", "--no-proxy", "web").out()).contains("export NO_PROXY=\"" + address + "\"");
         cli.withEnv("no_proxy", "localhost");
-        assertThat(cli.run("env", "--no-proxy", "web").out())
-                .contains("export no_proxy=\"localhost," + address + "\"");
+        assertThat(cli.run("env", "--no-proxy", "web").out()).contains("export no_proxy=\"localhost," + address + "\"");
     }
 
     @Test

@@ -85,7 +85,8 @@ public final class MachineCliFixture {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         try {
-            int exitCode = new DockerMachine("docker-machine", context(input, out, err), topology, Main::run).run(List.of(args));
+            int exitCode = new DockerMachine("docker-machine", context(input, out, err), topology, Main::run)
+                    .run(List.of(args));
             return new Result(exitCode, out.toString(), err.toString());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

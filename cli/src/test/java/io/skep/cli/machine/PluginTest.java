@@ -59,7 +59,8 @@ class PluginTest {
         assertThat(cli.run("url", "web").err()).isEqualTo("Host is not running\n");
         assertThat(cli.run("stop", "web").err()).isEqualTo("Machine \"web\" is already stopped.\n");
 
-        assertThat(runSuccessfully("start", "web")).contains("was started.", "Started machines may have new IP addresses.");
+        assertThat(runSuccessfully("start", "web"))
+                .contains("was started.", "Started machines may have new IP addresses.");
         assertThat(runSuccessfully("url", "web")).isEqualTo(engine.url() + "\n");
         runSuccessfully("kill", "web");
         assertThat(runSuccessfully("restart", "web")).contains("was restarted.");
@@ -75,8 +76,7 @@ class PluginTest {
         assertThat(runSuccessfully("create", "-d", "shell", "-h"))
                 .containsPattern("--shell-size \"512\" +a number \\[\\$SHELL_SIZE, \\$OLD_SIZE]")
                 .contains("--shell-tag [--shell-tag option --shell-tag option]", "--engine-label");
-        assertThat(cli.run("create", "-d", "shell", "--shell-size", "x", "web")
-                        .err())
+        assertThat(cli.run("create", "-d", "shell", "--shell-size", "x", "web").err())
                 .contains("invalid value \"x\" for flag -shell-size");
 
         cli.withEnv("OLD_SIZE", "9");
@@ -145,7 +145,9 @@ class PluginTest {
                 .startsWith("manage --tlsverify")
                 .contains("-H tcp://0.0.0.0:3376 --strategy binpack")
                 .endsWith("nodes://10.0.0.5:2376");
-        assertThat(containerCommand("swarm-agent")).startsWith("join --advertise").endsWith("nodes://10.0.0.5:2376");
+        assertThat(containerCommand("swarm-agent"))
+                .startsWith("join --advertise")
+                .endsWith("nodes://10.0.0.5:2376");
         assertThat(runSuccessfully("ls", "--timeout=60", "--filter", "swarm=web", "--format", "{{.Name}} {{.Swarm}}"))
                 .isEqualTo("web web (master)\n");
     }
@@ -153,7 +155,8 @@ class PluginTest {
     private String containerCommand(String container) {
         return String.join(
                 " ",
-                simulation.engine("web")
+                simulation
+                        .engine("web")
                         .containers()
                         .findByName(container)
                         .orElseThrow()

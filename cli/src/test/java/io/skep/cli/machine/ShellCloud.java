@@ -53,7 +53,9 @@ record ShellCloud(MachineCliFixture cli, SimulatedWorld simulation, MockTlsEngin
         SimulatedWorld simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), pace, Fate.KIND);
         MachineCliFixture cli = new MachineCliFixture(store)
                 .withEnv("PATH", directory.toString())
-                .withEnv("SHELL_PROGRAM", ShellPlugin.install(directory, CLOUD_SCRIPT).toString())
+                .withEnv(
+                        "SHELL_PROGRAM",
+                        ShellPlugin.install(directory, CLOUD_SCRIPT).toString())
                 .withSimulation(simulation, pace);
         cli.runSuccessfully("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
         return new ShellCloud(cli, simulation, MockTlsEngine.start(store));

@@ -178,8 +178,8 @@ public final class ShellPlugin {
             case "SetConfigFromFlags" ->
                 Values.entriesOf((Entries) GobInterfaceValue.of(argument).value(), "Values")
                         .entries()
-                        .forEach((name, value) ->
-                                machine = machine.with(name, GobInterfaceValue.of(value).value()));
+                        .forEach((name, value) -> machine =
+                                machine.with(name, GobInterfaceValue.of(value).value()));
             case "PreCreateCheck" -> {
                 if (text("shell-url").isEmpty()) {
                     throw new IOException("shell-url is missing");

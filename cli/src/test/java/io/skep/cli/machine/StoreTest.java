@@ -266,7 +266,8 @@ class StoreTest {
     void matches_the_exit_code_and_output_of_docker_machine(String line, int exitCode, String expectedOutput) {
         Result result = cli.run(line.strip().split(" "));
         assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(exitCode);
-        assertThat(result.out() + result.err()).contains(expectedOutput.strip().replace("NOBODY", UNKNOWN_MACHINE_ERROR));
+        assertThat(result.out() + result.err())
+                .contains(expectedOutput.strip().replace("NOBODY", UNKNOWN_MACHINE_ERROR));
     }
 
     @ParameterizedTest

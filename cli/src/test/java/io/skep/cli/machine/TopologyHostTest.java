@@ -77,14 +77,14 @@ class TopologyHostTest {
     void refuses_to_modify_a_topology_host(String command) {
         Result result = cli.run((command + " alpha").split(" ", -1));
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.err()).contains("\"alpha\" is managed by a topology as host.alpha. To change it, edit the topology");
+        assertThat(result.err())
+                .contains("\"alpha\" is managed by a topology as host.alpha. To change it, edit the topology");
     }
 
     @Test
     void a_stored_machine_hides_a_host_of_the_same_name() {
         cli.run("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "alpha");
-        assertThat(cli.run("ls", "--format", "{{.Name}} {{.DriverName}}").out())
-                .isEqualTo("alpha none\nweb none\n");
+        assertThat(cli.run("ls", "--format", "{{.Name}} {{.DriverName}}").out()).isEqualTo("alpha none\nweb none\n");
         assertThat(cli.run("url", "alpha").out()).isEqualTo("tcp://127.0.0.1:2\n");
     }
 

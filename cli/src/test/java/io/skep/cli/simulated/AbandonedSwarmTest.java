@@ -22,15 +22,15 @@ class AbandonedSwarmTest {
     @Test
     void dissolves_the_swarm_and_initializes_a_new_one_before_destroying_the_old_host() throws IOException {
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        applied(skep, "alpha");
+        applyWithManager(skep, "alpha");
         assertThat(skep.type("state", "rm", "node.alpha").exit()).isZero();
 
-        assertThat(applied(skep, "bravo"))
+        assertThat(applyWithManager(skep, "bravo"))
                 .containsSubsequence("Dissolve the swarm", "Initialize the swarm on bravo", "Destroy host alpha");
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 
-    private String applied(SimulatedSkep skep, String manager) throws IOException {
+    private String applyWithManager(SimulatedSkep skep, String manager) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), """
                 host "%s" {
                   driver "simulated" {}
@@ -39,8 +39,8 @@ class AbandonedSwarmTest {
                 }
                 swarm {}
                 """.formatted(manager));
-        Left left = skep.type("apply", "-auto-approve");
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        return left.out();
+        Left result = skep.type("apply", "-auto-approve");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out();
     }
 }

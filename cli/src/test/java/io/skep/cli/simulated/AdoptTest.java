@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 class AdoptTest {
 
-    private static final String HOSTS = """
+    private static final String HOSTS_ONLY = """
             skep { name = "shop" }
 
             host "one" {
@@ -41,7 +41,7 @@ class AdoptTest {
             }
             """;
 
-    private static final String WHOLE = """
+    private static final String FULL_TOPOLOGY = """
             skep { name = "shop" }
             host "one" {
               driver "simulated" {}
@@ -134,24 +134,24 @@ class AdoptTest {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
-        write(WHOLE);
-        must("apply", "-auto-approve", "-var=password=hunter2");
-        for (String address : must("state", "list").lines().toList()) {
+        writeTopology(FULL_TOPOLOGY);
+        runSuccessfully("apply", "-auto-approve", "-var=password=hunter2");
+        for (String address : runSuccessfully("state", "list").lines().toList()) {
             if (!address.startsWith("host.")) {
-                must("state", "rm", address);
+                runSuccessfully("state", "rm", address);
             }
         }
-        unmark();
-        write(HOSTS);
+        removeOwnershipLabels();
+        writeTopology(HOSTS_ONLY);
     }
 
     @Test
     void generates_a_topology_that_imports_everything_and_changes_nothing() throws IOException {
-        int before = changes();
+        int changesBefore = changeCount();
 
-        String said = must("adopt");
+        String output = runSuccessfully("adopt");
 
-        assertThat(said)
+        assertThat(output)
                 .contains("Wrote adopted.hcl, updated the hosts in main.hcl.")
                 .contains("swarm (1): cert_expiry, labels, task_history_limit")
                 .contains("node (3): availability, labels, role")
@@ -161,15 +161,15 @@ class AdoptTest {
         Left plan = skep.type("plan", "-concise");
         assertThat(plan.err()).isEmpty();
         assertThat(plan.out()).contains("0 to add, 0 to change, 0 to destroy");
-        String applied = must("apply", "-auto-approve");
-        assertThat(applied).contains("0 added, 0 changed, 0 destroyed");
+        String applyOutput = runSuccessfully("apply", "-auto-approve");
+        assertThat(applyOutput).contains("0 added, 0 changed, 0 destroyed");
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(changes()).isEqualTo(before);
+        assertThat(changeCount()).isEqualTo(changesBefore);
     }
 
     @Test
     void generated_files_are_formatted_and_omit_defaults() throws IOException {
-        must("adopt");
+        runSuccessfully("adopt");
 
         assertThat(skep.type("fmt", "-check").out()).isEmpty();
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
@@ -191,17 +191,17 @@ class AdoptTest {
 
     @Test
     void an_unknown_secret_is_rotated_once_its_value_is_written() throws IOException {
-        must("adopt");
-        must("apply", "-auto-approve");
+        runSuccessfully("adopt");
+        runSuccessfully("apply", "-auto-approve");
         String text = Files.readString(directory.resolve("adopted.hcl"));
         Files.writeString(
                 directory.resolve("adopted.hcl"),
                 text.replace("unknown = true", "value = var.password")
                         + "\nvariable \"password\" {\n  type = string\n  sensitive = true\n}\n");
 
-        String applied = must("apply", "-auto-approve", "-var=password=fresh-one");
+        String applyOutput = runSuccessfully("apply", "-auto-approve", "-var=password=fresh-one");
 
-        assertThat(applied)
+        assertThat(applyOutput)
                 .containsSubsequence("Create secret", "Update service web", "Remove secret")
                 .doesNotContain("fresh-one");
         assertThat(swarm().objects("secrets")).hasSize(1);
@@ -212,7 +212,7 @@ class AdoptTest {
 
     @Test
     void replaces_a_config_whose_content_differs_from_the_topology_in_the_same_plan() throws IOException {
-        must("adopt");
+        runSuccessfully("adopt");
         String text = Files.readString(directory.resolve("adopted.hcl"));
         Files.writeString(directory.resolve("adopted.hcl"), text.replace("and \"more\"", "and less"));
 
@@ -221,10 +221,10 @@ class AdoptTest {
 
     @Test
     void destroys_imported_resources_like_any_other() {
-        must("adopt");
-        must("apply", "-auto-approve");
+        runSuccessfully("adopt");
+        runSuccessfully("apply", "-auto-approve");
 
-        must("destroy", "-auto-approve");
+        runSuccessfully("destroy", "-auto-approve");
 
         assertThat(skep.type("state", "list").out()).isEmpty();
     }
@@ -245,19 +245,21 @@ class AdoptTest {
                                 .putObject("PluginSpec")
                                 .put("Name", "x"));
 
-        assertThat(must("adopt"))
+        assertThat(runSuccessfully("adopt"))
                 .contains("Not added to the topology, and left unchanged:")
                 .contains("service.every: the field TaskTemplate/PluginSpec/Name cannot be expressed in a topology");
     }
 
     @Test
     void rejects_a_topology_with_more_than_hosts_and_writes_no_file() throws IOException {
-        write(WHOLE.replace("variable \"password\"", "variable \"other\"").replace("var.password", "var.other"));
+        writeTopology(FULL_TOPOLOGY
+                .replace("variable \"password\"", "variable \"other\"")
+                .replace("var.password", "var.other"));
 
-        Left left = skep.type("adopt", "-var=other=x");
+        Left result = skep.type("adopt", "-var=other=x");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("`skep adopt` requires a topology that contains only hosts");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("`skep adopt` requires a topology that contains only hosts");
         assertThat(directory.resolve("adopted.hcl")).doesNotExist();
     }
 
@@ -265,34 +267,34 @@ class AdoptTest {
     void never_overwrites_an_existing_file() throws IOException {
         Files.writeString(directory.resolve("adopted.hcl"), "# mine\n");
 
-        Left left = skep.type("adopt");
+        Left result = skep.type("adopt");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("File adopted.hcl already exists");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("File adopted.hcl already exists");
     }
 
     @Test
     void changes_no_file_if_the_output_cannot_be_written() throws IOException {
-        Left left = skep.type("adopt", "-out=no/such/folder.hcl");
+        Left result = skep.type("adopt", "-out=no/such/folder.hcl");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(directory.resolve("main.hcl")).hasContent(HOSTS);
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(directory.resolve("main.hcl")).hasContent(HOSTS_ONLY);
     }
 
     @Test
     void keeps_a_hosts_file_that_another_process_created_concurrently() throws IOException {
         Path hosts = Files.createSymbolicLink(directory.resolve("hosts.hcl"), Path.of("not-there-yet"));
 
-        Left left = skep.type("adopt", "-address=10.0.0.5");
+        Left result = skep.type("adopt", "-address=10.0.0.5");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("Cannot write", "hosts.hcl");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("Cannot write", "hosts.hcl");
         assertThat(Files.isSymbolicLink(hosts)).isTrue();
     }
 
     @Test
     void rejects_a_host_block_whose_instances_have_different_node_settings() throws IOException {
-        write("""
+        writeTopology("""
                 skep { name = "shop" }
                 host "one" { driver "simulated" {} }
                 host "worker" {
@@ -308,49 +310,52 @@ class AdoptTest {
                 .asString();
         swarm().byHand("nodes", id, node -> ((ObjectNode) node.path("Spec")).put("Availability", "drain"));
 
-        Left left = skep.type("adopt");
+        Left result = skep.type("adopt");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err()).contains("The instances of host.worker have different node settings");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("The instances of host.worker have different node settings");
     }
 
-    private void write(String text) throws IOException {
+    private void writeTopology(String text) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), text);
     }
 
-    private String must(String... words) {
-        Left left = skep.type(words);
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        return left.out();
+    private String runSuccessfully(String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out();
     }
 
     private FakeSwarm swarm() {
         return context.swarms().iterator().next();
     }
 
-    private int changes() {
+    private int changeCount() {
         return swarm().changes();
     }
 
-    private void unmark() throws RemoteException, InterruptedException {
+    private void removeOwnershipLabels() throws RemoteException, InterruptedException {
         for (String kind : List.of("nodes", "networks", "secrets", "configs", "services")) {
             for (ObjectNode object : swarm().objects(kind)) {
                 String id = object.path("ID").asString(object.path("Id").asString(""));
-                swarm().byHand(kind, id, AdoptTest::strip);
+                swarm().byHand(kind, id, AdoptTest::stripSkepLabels);
             }
         }
-        new EngineApi("one", context.engine("one")).updateSpec(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
-            strip(EngineJson.object().set("Spec", spec));
-            return spec;
-        });
+        new EngineApi("one", context.engine("one"))
+                .updateSpec(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
+                    stripSkepLabels(EngineJson.object().set("Spec", spec));
+                    return spec;
+                });
     }
 
-    private static void strip(JsonNode node) {
-        for (String place : List.of("/Labels", "/Spec/Labels")) {
-            if (node.at(place) instanceof ObjectNode labels) {
-                SortedMap<String, JsonNode> all = new TreeMap<>();
-                labels.properties().forEach(each -> all.put(each.getKey(), each.getValue()));
-                all.keySet().stream().filter(key -> key.startsWith("io.skep.")).forEach(labels::remove);
+    private static void stripSkepLabels(JsonNode node) {
+        for (String pointer : List.of("/Labels", "/Spec/Labels")) {
+            if (node.at(pointer) instanceof ObjectNode labels) {
+                SortedMap<String, JsonNode> entries = new TreeMap<>();
+                labels.properties().forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
+                entries.keySet().stream()
+                        .filter(key -> key.startsWith("io.skep."))
+                        .forEach(labels::remove);
             }
         }
     }

@@ -41,24 +41,24 @@ class AuditTest {
                   engine {}
                 }
                 """);
-        Left applied = skep.type("apply", "-auto-approve");
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        Left applyResult = skep.type("apply", "-auto-approve");
+        assertThat(applyResult.exit()).as(applyResult.out() + applyResult.err()).isZero();
     }
 
     @Test
     void a_hardened_host_passes_except_where_the_topology_overrides_a_setting() {
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
 
-        Left left = skep.type("audit");
+        Left result = skep.type("audit");
 
-        assertThat(left.exit()).isEqualTo(1);
-        String hard = left.out().substring(0, left.out().indexOf("hard: "));
-        String plain = left.out().substring(left.out().indexOf("hard: "));
-        assertThat(hard)
+        assertThat(result.exit()).isEqualTo(1);
+        String hardenedReport = result.out().substring(0, result.out().indexOf("hard: "));
+        String plainReport = result.out().substring(result.out().indexOf("hard: "));
+        assertThat(hardenedReport)
                 .containsPattern("2\\.2 +pass .* icc is false")
                 .containsPattern("2\\.14 +pass ")
                 .containsPattern("2\\.16 +fail .* userland-proxy is true; the topology sets this value");
-        assertThat(plain)
+        assertThat(plainReport)
                 .containsPattern("2\\.2 +fail .* icc is true\\n")
                 .containsPattern("2\\.14 +fail ")
                 .containsPattern("plain: \\d+ pass, \\d+ fail, ");
@@ -66,18 +66,18 @@ class AuditTest {
 
     @Test
     void the_failed_flag_shows_only_failures() {
-        Left left = skep.type("audit", "-failed");
+        Left result = skep.type("audit", "-failed");
 
-        assertThat(left.out()).contains(" fail ").doesNotContain(" pass  ", "by hand  ");
+        assertThat(result.out()).contains(" fail ").doesNotContain(" pass  ", "by hand  ");
     }
 
     @Test
     void an_unreachable_host_is_an_error() {
         context.cut("plain", Duration.ofHours(1));
 
-        Left left = skep.type("audit", "-json");
+        Left result = skep.type("audit", "-json");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.out()).contains("{\"name\":\"plain\",\"reached\":false,\"why\":");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out()).contains("{\"name\":\"plain\",\"reached\":false,\"why\":");
     }
 }

@@ -23,27 +23,27 @@ class BrokenClusterTest {
     void a_dead_engine_is_an_error_until_apply_starts_it() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.context.stopEngine("w-1");
-        assertThat(fleet.exits(1, "doctor")).contains("Error: w-1: its engine is not running");
-        assertThat(fleet.succeeds("status")).contains("The engine on w-1 is not running");
-        fleet.succeeds("apply", "-auto-approve");
-        fleet.succeeds("doctor");
+        assertThat(fleet.runExpecting(1, "doctor")).contains("Error: w-1: its engine is not running");
+        assertThat(fleet.runSuccessfully("status")).contains("The engine on w-1 is not running");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.runSuccessfully("doctor");
     }
 
     @Test
     void a_host_that_no_longer_exists_is_an_error() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.context.vanish("w-0");
-        assertThat(fleet.exits(1, "doctor")).contains("w-0: the host is in the state, but no longer exists");
+        assertThat(fleet.runExpecting(1, "doctor")).contains("w-0: the host is in the state, but no longer exists");
     }
 
     @Test
     void flushed_firewall_rules_are_reported_until_the_engine_restarts() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.context.flushFirewall("w-0");
-        assertThat(fleet.exits(1, "doctor")).contains("w-0: container networking is broken", "skep restart w-0");
-        assertThat(fleet.succeeds("status", "-json")).contains("w-0: container networking is broken");
+        assertThat(fleet.runExpecting(1, "doctor")).contains("w-0: container networking is broken", "skep restart w-0");
+        assertThat(fleet.runSuccessfully("status", "-json")).contains("w-0: container networking is broken");
         fleet.context.reboot("w-0", Duration.ZERO);
-        fleet.succeeds("doctor");
+        fleet.runSuccessfully("doctor");
     }
 
     @Test
@@ -61,10 +61,11 @@ class BrokenClusterTest {
                                         .put("Err", "exit 3")
                                         .put("Timestamp", fleet.pace.now().toString());
                             });
-            fleet.succeeds("ps");
+            fleet.runSuccessfully("ps");
         }
-        assertThat(fleet.succeeds("status")).contains("1/1", "Service till keeps failing: 2 tasks failed (exit 3)");
-        assertThat(fleet.succeeds("doctor")).contains("Warning: Service till keeps failing");
+        assertThat(fleet.runSuccessfully("status"))
+                .contains("1/1", "Service till keeps failing: 2 tasks failed (exit 3)");
+        assertThat(fleet.runSuccessfully("doctor")).contains("Warning: Service till keeps failing");
     }
 
     @Test
@@ -77,20 +78,17 @@ class BrokenClusterTest {
                                 "nodes",
                                 node.path("ID").asString(),
                                 entry -> entry.withObject("Description").put("Hostname", "debian")));
-        assertThat(fleet.succeeds("status"))
+        assertThat(fleet.runSuccessfully("status"))
                 .contains("m (debian) leader", "w-0 (debian) worker", "w-1 (debian) worker");
-        assertThat(fleet.succeeds("doctor")).contains("share the hostname debian");
+        assertThat(fleet.runSuccessfully("doctor")).contains("share the hostname debian");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"status", "doctor", "ps", "audit", "orphans"})
     void json_output_is_events_followed_by_one_document(String command) throws IOException {
         Fleet fleet = new Fleet(directory, "");
-        List<JsonNode> lines = fleet.run(command, "-json")
-                .out()
-                .lines()
-                .map(EngineJson::parse)
-                .toList();
+        List<JsonNode> lines =
+                fleet.run(command, "-json").out().lines().map(EngineJson::parse).toList();
         assertThat(lines.getLast().has("format_version"))
                 .as(lines.getLast().toString())
                 .isTrue();

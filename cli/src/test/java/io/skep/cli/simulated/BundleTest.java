@@ -39,7 +39,7 @@ class BundleTest {
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        archive();
+        createEngineArchive();
     }
 
     @AfterEach
@@ -49,19 +49,20 @@ class BundleTest {
 
     @Test
     void a_topology_with_a_missing_bundle_applies_once_the_bundle_is_created() {
-        Left missing = skep.type("plan");
-        assertThat(missing.exit()).isEqualTo(1);
-        assertThat(missing.err().replaceAll("\\s+", " ")).contains("Unusable bundle", "engine.web (main.hcl:3:3)", "site.skepbundle does not exist");
+        Left planResult = skep.type("plan");
+        assertThat(planResult.exit()).isEqualTo(1);
+        assertThat(planResult.err().replaceAll("\\s+", " "))
+                .contains("Unusable bundle", "engine.web (main.hcl:3:3)", "site.skepbundle does not exist");
 
-        Left made = skep.type("bundle", "-archive=docker-28.5.2.tgz");
-        assertThat(made.exit()).as(made.err()).isZero();
-        assertThat(made.out())
+        Left bundleResult = skep.type("bundle", "-archive=docker-28.5.2.tgz");
+        assertThat(bundleResult.exit()).as(bundleResult.err()).isZero();
+        assertThat(bundleResult.out())
                 .startsWith("packing docker-28.5.2.tgz, 1 MB\n")
                 .endsWith("site.skepbundle (1 MB): the engine from docker-28.5.2.tgz and 0 images for amd64.\n");
 
-        Left applied = skep.type("apply", "-auto-approve");
-        assertThat(applied.exit()).as(applied.err()).isZero();
-        assertThat(applied.out()).contains("docker-28.5.2.tgz");
+        Left applyResult = skep.type("apply", "-auto-approve");
+        assertThat(applyResult.exit()).as(applyResult.err()).isZero();
+        assertThat(applyResult.out()).contains("docker-28.5.2.tgz");
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 
@@ -73,15 +74,17 @@ class BundleTest {
                 .contains("a bundle contains only one engine");
 
         Files.writeString(
-                directory.resolve("main.hcl"), "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
-        assertThat(skep.type("bundle").err()).contains("service.web (main.hcl:1:1) references image web@sha256:" + "ab".repeat(32) + " by digest");
+                directory.resolve("main.hcl"),
+                "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
+        assertThat(skep.type("bundle").err())
+                .contains("service.web (main.hcl:1:1) references image web@sha256:" + "ab".repeat(32) + " by digest");
         assertThat(directory.resolve("site.skepbundle")).doesNotExist();
     }
 
     /** Creates an engine archive whose {@code dockerd} is just the ELF header of an amd64 executable. */
-    private void archive() throws Exception {
-        byte[] program = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 62, 0};
-        Files.write(Files.createDirectories(directory.resolve("docker")).resolve("dockerd"), program);
+    private void createEngineArchive() throws Exception {
+        byte[] elfHeader = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 62, 0};
+        Files.write(Files.createDirectories(directory.resolve("docker")).resolve("dockerd"), elfHeader);
         Process tar = new ProcessBuilder("tar", "-czf", "docker-28.5.2.tgz", "docker")
                 .directory(directory.toFile())
                 .inheritIO()

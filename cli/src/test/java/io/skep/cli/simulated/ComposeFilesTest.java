@@ -31,16 +31,16 @@ class ComposeFilesTest {
     @ParameterizedTest
     @MethodSource("io.skep.cli.simulated.ComposeKinds#kinds")
     void a_compose_file_is_applied_and_the_second_plan_is_empty(String kind) throws IOException {
-        ComposeKinds.lay(kind, directory);
+        ComposeKinds.copyInto(kind, directory);
         Files.writeString(directory.resolve("main.hcl"), HOSTS);
-        SimulatedSkep here = new SimulatedSkep(directory, new FakePace());
+        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
 
-        Left made = here.type("apply", "-auto-approve");
+        Left apply = skep.type("apply", "-auto-approve");
 
-        assertThat(made.exit()).as(made.out() + made.err()).isZero();
-        assertThat(made.out()).containsPattern("Create service " + kind + "[a-z-]*_");
-        Left again = here.type("plan", "-detailed-exitcode");
-        assertThat(again.out()).contains("No changes.");
-        assertThat(again.exit()).isZero();
+        assertThat(apply.exit()).as(apply.out() + apply.err()).isZero();
+        assertThat(apply.out()).containsPattern("Create service " + kind + "[a-z-]*_");
+        Left secondPlan = skep.type("plan", "-detailed-exitcode");
+        assertThat(secondPlan.out()).contains("No changes.");
+        assertThat(secondPlan.exit()).isZero();
     }
 }

@@ -17,36 +17,40 @@ public final class ComposeKinds {
 
     /** Returns the names of the sample directories, sorted. */
     public static List<String> kinds() throws IOException {
-        try (Stream<Path> folders = Files.list(all())) {
-            return folders.map(Path::getFileName).map(Path::toString).sorted().toList();
+        try (Stream<Path> directories = Files.list(samplesRoot())) {
+            return directories
+                    .map(Path::getFileName)
+                    .map(Path::toString)
+                    .sorted()
+                    .toList();
         }
     }
 
     /** Copies a sample into a topology directory, and writes a default {@code stack.hcl} if the sample has none. */
-    public static void lay(String kind, Path directory) throws IOException {
-        copy(all().resolve(kind), directory);
-        Path block = directory.resolve("stack.hcl");
-        if (!Files.exists(block)) {
-            Files.writeString(block, "stack \"" + kind + "\" { compose = \"compose.yaml\" }\n");
+    public static void copyInto(String kind, Path directory) throws IOException {
+        copyTree(samplesRoot().resolve(kind), directory);
+        Path stackFile = directory.resolve("stack.hcl");
+        if (!Files.exists(stackFile)) {
+            Files.writeString(stackFile, "stack \"" + kind + "\" { compose = \"compose.yaml\" }\n");
         }
     }
 
-    private static void copy(Path from, Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
+    private static void copyTree(Path source, Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path to = directory.resolve(from.relativize(file).toString());
-                Files.createDirectories(Objects.requireNonNull(to.getParent()));
-                Files.copy(file, to);
+                Path target = directory.resolve(source.relativize(file).toString());
+                Files.createDirectories(Objects.requireNonNull(target.getParent()));
+                Files.copy(file, target);
             }
         }
     }
 
-    private static Path all() {
+    private static Path samplesRoot() {
         try {
             return Path.of(Objects.requireNonNull(ComposeKinds.class.getResource("/compose"))
                     .toURI());
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

@@ -31,10 +31,10 @@ class DistinctHostsTest {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace pace = new FakePace();
         try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
-            Left left = new SimulatedSkep(directory, context, pace).type("apply", "-auto-approve");
+            Left result = new SimulatedSkep(directory, context, pace).type("apply", "-auto-approve");
 
-            assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
-            assertThat(left.err().replaceAll("\\s+", " "))
+            assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
+            assertThat(result.err().replaceAll("\\s+", " "))
                     .contains("Duplicate host name", "host.a and host.b are both named \"web\".");
             assertThat(context.names()).isEmpty();
         }

@@ -47,10 +47,10 @@ class DoctorTest {
     void healthy_hosts_and_open_ports_are_shown_as_matrices() {
         skep.type("apply", "-auto-approve");
 
-        Left left = skep.type("doctor");
+        Left result = skep.type("doctor");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out())
                 .containsPattern("a +29.0.2\\+dfsg1 +active +6.1.0 +20480 MB +ok +1500")
                 .containsPattern("2377/tcp +to a\\nfrom b +open")
                 .containsPattern("7777/udp +to a +to b\\nfrom a +open\\nfrom b +open")
@@ -62,18 +62,18 @@ class DoctorTest {
         skep.type("apply", "-auto-approve");
         context.cut("b", Duration.ofHours(1));
 
-        Left left = skep.type("doctor", "-no-ports", "-json");
+        Left result = skep.type("doctor", "-no-ports", "-json");
 
-        assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.out()).contains("{\"severity\":\"error\",\"check\":\"reach\",\"host\":\"b\"");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out()).contains("{\"severity\":\"error\",\"check\":\"reach\",\"host\":\"b\"");
     }
 
     @Test
     void skips_hosts_that_do_not_exist_yet() {
-        Left left = skep.type("doctor");
+        Left result = skep.type("doctor");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out()).doesNotContain("from a");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out()).doesNotContain("from a");
     }
 
     @Test
@@ -82,9 +82,9 @@ class DoctorTest {
         Files.writeString(topology, Files.readString(topology).replace("engine {}", "engine { version = \"99.1\" }"));
         assertThat(skep.type("apply", "-auto-approve").exit()).isNotZero();
 
-        Left left = skep.type("doctor", "-no-ports");
+        Left result = skep.type("doctor", "-no-ports");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(1);
-        assertThat(left.out()).contains("an apply has not finished changing engine.a");
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
+        assertThat(result.out()).contains("an apply has not finished changing engine.a");
     }
 }

@@ -55,7 +55,7 @@ class DrainTest {
             }
             """;
 
-    private static final String FAST = """
+    private static final String SSD_SERVICE = """
             service "fast" {
               image       = "fast:1"
               replicas    = 2
@@ -66,8 +66,8 @@ class DrainTest {
     @TempDir
     private Path directory;
 
-    private final List<String> belowFloor = new ArrayList<>();
-    private boolean watching;
+    private final List<String> replicaShortfalls = new ArrayList<>();
+    private boolean monitoring;
     private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
@@ -75,11 +75,11 @@ class DrainTest {
     void createSwarm() throws IOException {
         context.close();
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new ReplicaMonitor());
         skep = new SimulatedSkep(directory, context, pace);
-        write(TOPOLOGY);
+        writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
-        watching = true;
+        monitoring = true;
     }
 
     @AfterEach
@@ -89,14 +89,16 @@ class DrainTest {
 
     @Test
     void drain_moves_all_tasks_and_keeps_start_first_services_at_full_replicas() {
-        Left left = skep.type("drain", "delta", "host.worker[\"echo\"]");
+        Left result = skep.type("drain", "delta", "host.worker[\"echo\"]");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out())
                 .contains("Drain delta: done", "Drain echo: done")
-                .contains("delta, echo are drained. The next apply will reactivate drained hosts", "activate delta 'host.worker[\"echo\"]'");
-        assertThat(spread()).isEqualTo(Map.of("foxtrot", 6L));
-        assertThat(belowFloor).isEmpty();
+                .contains(
+                        "delta, echo are drained. The next apply will reactivate drained hosts",
+                        "activate delta 'host.worker[\"echo\"]'");
+        assertThat(tasksPerHost()).isEqualTo(Map.of("foxtrot", 6L));
+        assertThat(replicaShortfalls).isEmpty();
         assertThat(skep.type("drain", "delta").out()).contains("delta is already drained. Nothing to do.");
     }
 
@@ -106,13 +108,15 @@ class DrainTest {
 
         Left plan = skep.type("plan");
         Left status = skep.type("status");
-        assertThat(onOneLine(plan.out()))
+        assertThat(unwrap(plan.out()))
                 .containsPattern("availability += \"drain\" -> \"active\"")
                 .contains("Manual drain will be reverted", "was drained by `skep drain` at 2")
                 .contains("set availability = \"drain\"")
                 .contains("1 to change");
         assertThat(status.out())
-                .contains("was drained by `skep drain` at 2", "Run `skep activate 'host.worker[\"delta\"]'` to schedule tasks");
+                .contains(
+                        "was drained by `skep drain` at 2",
+                        "Run `skep activate 'host.worker[\"delta\"]'` to schedule tasks");
 
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         assertThat(availability("delta")).isEqualTo("active");
@@ -122,7 +126,7 @@ class DrainTest {
     @Test
     void a_drain_that_matches_the_topology_is_not_a_change() throws IOException {
         skep.type("drain", "delta");
-        write(TOPOLOGY.replace(
+        writeTopology(TOPOLOGY.replace(
                 "role   = \"worker\"",
                 "role   = \"worker\"\n    availability = each.key == \"delta\" ? \"drain\" : \"active\""));
 
@@ -135,11 +139,11 @@ class DrainTest {
     void rebalance_moves_tasks_to_a_reactivated_host() {
         skep.type("drain", "delta");
 
-        Left active = skep.type("activate", "delta");
-        assertThat(active.exit()).as(active.err()).isZero();
+        Left activated = skep.type("activate", "delta");
+        assertThat(activated.exit()).as(activated.err()).isZero();
         assertThat(skep.type("activate", "delta").out()).contains("already active");
         assertThat(skep.type("plan").out()).contains("No changes.");
-        assertThat(spread()).isEqualTo(Map.of("echo", 3L, "foxtrot", 3L));
+        assertThat(tasksPerHost()).isEqualTo(Map.of("echo", 3L, "foxtrot", 3L));
 
         Left unapproved = skep.type("rebalance");
         assertThat(unapproved.exit()).isEqualTo(1);
@@ -153,11 +157,11 @@ class DrainTest {
         Left rebalanced = skep.type("rebalance", "-auto-approve");
         assertThat(rebalanced.exit()).as(rebalanced.err()).isZero();
         assertThat(rebalanced.out()).contains("Rebalance the tasks of service web", "Rebalanced 1 service.");
-        assertThat(spread()).isEqualTo(Map.of("delta", 2L, "echo", 2L, "foxtrot", 2L));
+        assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 2L, "echo", 2L, "foxtrot", 2L));
 
-        int changes = changes();
+        int changes = changeCount();
         assertThat(skep.type("rebalance").out()).contains("evenly distributed", "No changes.");
-        assertThat(changes()).isEqualTo(changes);
+        assertThat(changeCount()).isEqualTo(changes);
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
@@ -166,34 +170,34 @@ class DrainTest {
         swarm().favours(context.engine("delta").member().nodeId());
         skep.type("drain", "echo");
         skep.type("activate", "echo");
-        assertThat(spread()).isEqualTo(Map.of("delta", 4L, "foxtrot", 2L));
+        assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 4L, "foxtrot", 2L));
 
         Left first = skep.type("rebalance", "-auto-approve");
         Left second = skep.type("rebalance", "-auto-approve");
 
         assertThat(first.exit()).as(first.out() + first.err()).isZero();
-        assertThat(spread()).isEqualTo(Map.of("delta", 6L));
+        assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 6L));
         assertThat(second.exit()).isZero();
         assertThat(second.out()).contains("the swarm chose this placement in the last rebalance", "No changes.");
     }
 
     @Test
     void refuses_a_drain_that_would_cost_a_service_tasks_unless_forced() throws IOException {
-        write(TOPOLOGY + FAST);
+        writeTopology(TOPOLOGY + SSD_SERVICE);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
-        watching = false;
+        monitoring = false;
 
         Left refused = skep.type("drain", "delta");
-        Left everywhere = skep.type("drain", "delta", "echo", "foxtrot");
+        Left allWorkers = skep.type("drain", "delta", "echo", "foxtrot");
 
         assertThat(refused.exit()).isEqualTo(8);
-        assertThat(onOneLine(refused.err()))
+        assertThat(unwrap(refused.err()))
                 .contains(
                         "service fast needs 2 tasks, but the other nodes can run at most 0",
                         "node.labels.disk==ssd",
                         "-force");
-        assertThat(everywhere.exit()).isEqualTo(8);
-        assertThat(everywhere.err()).contains("no other node accepts tasks");
+        assertThat(allWorkers.exit()).isEqualTo(8);
+        assertThat(allWorkers.err()).contains("no other node accepts tasks");
         assertThat(availability("delta")).isEqualTo("active");
 
         Left forced = skep.type("drain", "delta", "-force");
@@ -211,7 +215,7 @@ class DrainTest {
         assertThat(refused.out() + refused.err())
                 .contains("the replacements for the node's tasks did not start", "run `skep drain` again");
         assertThat(availability("delta")).isEqualTo("active");
-        assertThat(belowFloor).isEmpty();
+        assertThat(replicaShortfalls).isEmpty();
 
         swarm().has(image());
         assertThat(skep.type("drain", "delta").exit()).isZero();
@@ -225,7 +229,8 @@ class DrainTest {
         assertThat(skep.type("drain", "zulu").err()).contains("Host zulu is not in the state", "host.worker[\"echo\"]");
         assertThat(skep.type("drain", "delta", "-surge=some").err()).contains("expected start-first, all or none");
         assertThat(skep.type("rebalance", "wbe").err()).contains("Service wbe does not exist");
-        assertThat(skep.type("rebalance", "theirs").err()).contains("Cannot rebalance service theirs because skep does not manage it");
+        assertThat(skep.type("rebalance", "theirs").err())
+                .contains("Cannot rebalance service theirs because skep does not manage it");
         assertThat(skep.type("drain").exit()).isEqualTo(1);
     }
 
@@ -233,7 +238,7 @@ class DrainTest {
         return context.swarms().iterator().next();
     }
 
-    private int changes() {
+    private int changeCount() {
         return swarm().changes();
     }
 
@@ -250,15 +255,15 @@ class DrainTest {
     private String availability(String host) {
         String node = context.engine(host).member().nodeId();
         return swarm().objects("nodes").stream()
-                .filter(each -> each.path("ID").asString("").equals(node))
-                .map(each -> each.path("Spec").path("Availability").asString(""))
+                .filter(object -> object.path("ID").asString("").equals(node))
+                .map(object -> object.path("Spec").path("Availability").asString(""))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Returns the number of running tasks on each host that has any. */
-    private SortedMap<String, Long> spread() {
-        TreeMap<String, Long> spread = new TreeMap<>();
+    private SortedMap<String, Long> tasksPerHost() {
+        TreeMap<String, Long> counts = new TreeMap<>();
         for (String host : List.of("m", "delta", "echo", "foxtrot")) {
             String node = context.engine(host).member().nodeId();
             long count = swarm().objects("tasks").stream()
@@ -267,33 +272,36 @@ class DrainTest {
                             task.path("Status").path("State").asString("").equals("running"))
                     .count();
             if (count > 0) {
-                spread.put(host, count);
+                counts.put(host, count);
             }
         }
-        return spread;
+        return counts;
     }
 
-    private void write(String text) throws IOException {
+    private void writeTopology(String text) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     /** Records every moment at which fewer tasks are running than the service has replicas. */
-    private final class Watched implements Fate {
+    private final class ReplicaMonitor implements Fate {
 
         @Override
-        public void before(String place, String act) throws RemoteException {}
+        public void before(String target, String action) throws RemoteException {}
 
         @Override
-        public void after(String place, String act) {
-            if (watching
-                    && spread().values().stream().mapToLong(Long::longValue).sum() < 6) {
-                belowFloor.add(spread() + " after " + act + " on " + place);
+        public void after(String target, String action) {
+            if (monitoring
+                    && tasksPerHost().values().stream()
+                                    .mapToLong(Long::longValue)
+                                    .sum()
+                            < 6) {
+                replicaShortfalls.add(tasksPerHost() + " after " + action + " on " + target);
             }
         }
     }
 
     /** Undoes line wrapping by collapsing all whitespace to single spaces. */
-    private static String onOneLine(String text) {
+    private static String unwrap(String text) {
         return text.replaceAll("\\s+", " ");
     }
 }

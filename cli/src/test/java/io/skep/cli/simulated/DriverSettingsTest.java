@@ -40,7 +40,8 @@ class DriverSettingsTest {
     @Test
     void warns_of_a_data_path_port_that_the_firewall_would_block() throws IOException {
         String cloud = CLOUD.replace("SETTINGS", "image = \"debian\"");
-        assertThat(plan(cloud, "data_path_port = 7777")).contains("Overlay network traffic may be blocked", "opens 7777/udp");
+        assertThat(plan(cloud, "data_path_port = 7777"))
+                .contains("Overlay network traffic may be blocked", "opens 7777/udp");
         assertThat(plan(cloud, "") + plan("driver \"simulated\" {}", "data_path_port = 7777"))
                 .doesNotContain("Overlay");
     }
@@ -49,7 +50,7 @@ class DriverSettingsTest {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 "host \"a\" {\n" + driver + "\nengine {}\nswarm { role = \"manager\" }\n}\nswarm { " + swarm + " }\n");
-        Left left = new SimulatedSkep(directory, new FakePace()).type("plan", "-refresh=false");
-        return (left.out() + left.err()).replaceAll("\\s+", " ");
+        Left result = new SimulatedSkep(directory, new FakePace()).type("plan", "-refresh=false");
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class EnginePreflightTest {
 
-    private static final String DAEMON = "/etc/docker/daemon.json";
+    private static final String DAEMON_JSON = "/etc/docker/daemon.json";
     private static final List<String> HOSTS = List.of("a", "b", "c");
 
     @TempDir
@@ -38,15 +38,15 @@ class EnginePreflightTest {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
             @Override
-            public void before(String place, String act) {
-                restarts.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
+            public void before(String target, String action) {
+                restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
             }
 
             @Override
-            public void after(String place, String act) {}
+            public void after(String target, String action) {}
         });
         skep = new SimulatedSkep(directory, context, pace);
-        write("27.5", "");
+        writeTopology("27.5", "");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         restarts.set(0);
     }
@@ -62,17 +62,17 @@ class EnginePreflightTest {
                     28.5  | source = "none"                             | prevents skep from installing
                     """)
     void a_change_that_must_fail_is_refused(String version, String setting, String reason) throws IOException {
-        write(version, setting);
+        writeTopology(version, setting);
 
         assertRefused(skep.type("apply", "-auto-approve"), reason);
 
-        write("27.5", "");
+        writeTopology("27.5", "");
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void the_refusal_says_what_the_checks_may_have_left_on_the_hosts() throws IOException {
-        write("28.99", "");
+        writeTopology("28.99", "");
 
         assertThat(skep.type("apply", "-auto-approve").err().replaceAll("\\s+", " "))
                 .contains("No step of the plan was run", "refreshed package lists and left downloads on a, b, c.")
@@ -81,7 +81,7 @@ class EnginePreflightTest {
 
     @Test
     void a_saved_plan_is_checked_too() throws IOException {
-        write("28.99", "");
+        writeTopology("28.99", "");
         skep.type("plan", "-out=saved");
 
         assertRefused(skep.type("apply", "saved"), "Docker Engine 28.99 is not available");
@@ -89,53 +89,53 @@ class EnginePreflightTest {
 
     @Test
     void does_not_replace_a_host_for_an_unavailable_version() throws IOException {
-        write("28.99", "");
+        writeTopology("28.99", "");
 
-        assertRefused(skep.type("apply", "-auto-approve", "-replace=host.c"), "c: Docker Engine 28.99 is not available");
+        assertRefused(
+                skep.type("apply", "-auto-approve", "-replace=host.c"), "c: Docker Engine 28.99 is not available");
     }
 
     @Test
     void detects_live_restore_in_an_existing_daemon_json_and_lets_the_topology_disable_it() throws Exception {
-        context.write("c", DAEMON, "{\"live-restore\": true}");
+        context.write("c", DAEMON_JSON, "{\"live-restore\": true}");
         Left doctor = skep.type("doctor");
         assertThat(doctor.exit()).isNotZero();
         assertThat(doctor.out()).contains("enables live-restore");
 
-        write("28.5", "");
+        writeTopology("28.5", "");
         assertRefused(skep.type("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
 
-        write("27.5", "options = { live-restore = false }");
+        writeTopology("27.5", "options = { live-restore = false }");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         assertThat(skep.type("doctor").exit()).isZero();
     }
 
     @Test
-    void rolls_back_settings_that_break_containers_and_reactivates_the_first_node()
-            throws IOException {
+    void rolls_back_settings_that_break_containers_and_reactivates_the_first_node() throws IOException {
         List<Optional<String>> before =
-                HOSTS.stream().map(host -> context.file(host, DAEMON)).toList();
-        write("27.5", "log_opts = { max-size = \"ten\" }");
+                HOSTS.stream().map(host -> context.file(host, DAEMON_JSON)).toList();
+        writeTopology("27.5", "log_opts = { max-size = \"ten\" }");
 
-        Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
+        Left result = skep.type("apply", "-auto-approve", "-skip-preflight");
 
-        assertThat(left.exit()).as(left.out()).isEqualTo(6);
-        assertThat(left.out() + left.err()).contains("cannot start a container", "invalid size: 'ten'");
+        assertThat(result.exit()).as(result.out()).isEqualTo(6);
+        assertThat(result.out() + result.err()).contains("cannot start a container", "invalid size: 'ten'");
         assertThat(restarts)
                 .as("one restart with the new settings, one with the old")
                 .hasValue(2);
-        assertThat(HOSTS.stream().map(host -> context.file(host, DAEMON))).isEqualTo(before);
+        assertThat(HOSTS.stream().map(host -> context.file(host, DAEMON_JSON))).isEqualTo(before);
         assertThat(skep.type("status").out()).doesNotContain("drain");
         assertThat(skep.type("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
     }
 
-    private void assertRefused(Left left, String reason) {
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
-        assertThat(left.err().replaceAll("\\s+", " ")).contains(reason);
+    private void assertRefused(Left result, String reason) {
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.err().replaceAll("\\s+", " ")).contains(reason);
         assertThat(restarts).hasValue(0);
         assertThat(skep.type("status").out()).doesNotContain("drain");
     }
 
-    private void write(String version, String setting) throws IOException {
+    private void writeTopology(String version, String setting) throws IOException {
         StringBuilder topology = new StringBuilder("swarm {}\n");
         for (String host : HOSTS) {
             topology.append("""

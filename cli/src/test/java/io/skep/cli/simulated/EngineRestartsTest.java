@@ -51,35 +51,35 @@ class EngineRestartsTest {
                 "tls { listen = \"0.0.0.0\" }                      | true"
             })
     void a_plan_says_which_settings_restart_an_engine(String setting, boolean restarts) throws IOException {
-        AtomicInteger restarted = new AtomicInteger();
-        Fate counting = new Fate() {
+        AtomicInteger restartCount = new AtomicInteger();
+        Fate restartCounter = new Fate() {
             @Override
-            public void before(String place, String act) {
-                restarted.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
+            public void before(String target, String action) {
+                restartCount.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
             }
 
             @Override
-            public void after(String place, String act) {}
+            public void after(String target, String action) {}
         };
         FakePace pace = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, counting)) {
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, restartCounter)) {
             SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
-            write(TOPOLOGY);
+            writeTopology(TOPOLOGY);
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-            restarted.set(0);
+            restartCount.set(0);
 
-            write(TOPOLOGY.replace("engine {\n", "engine {\n    " + setting + "\n"));
+            writeTopology(TOPOLOGY.replace("engine {\n", "engine {\n    " + setting + "\n"));
             String plan = skep.type("plan").out();
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
 
             assertThat(plan).contains("engine \"bravo\"");
             assertThat(plan.contains("engine.bravo, which restarts (the node is drained first and checked afterward)"))
                     .isEqualTo(restarts);
-            assertThat(restarted.get() > 0).isEqualTo(restarts);
+            assertThat(restartCount.get() > 0).isEqualTo(restarts);
         }
     }
 
-    private void write(String topology) throws IOException {
+    private void writeTopology(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
     }
 }

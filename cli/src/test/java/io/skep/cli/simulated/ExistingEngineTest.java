@@ -22,7 +22,7 @@ class ExistingEngineTest {
 
     private static final String RESTART = "Docker Engine will restart";
     private static final String OVERWRITE = "Existing engine settings will be overwritten";
-    private static final String OWNERS = """
+    private static final String EXISTING_DAEMON_JSON = """
             {"insecure-registries": ["old.example:5000"], "labels": ["rack=r1"], "mtu": 1400,
              "log-opts": {"max-size": "5m", "splunk-token": "canary"}}
             """;
@@ -51,27 +51,28 @@ class ExistingEngineTest {
                     hardening = "cis"                      | true  | ``
                     tls { listen = "0.0.0.0" }             | true  | ``
                     """)
-    void the_first_plan_matches_what_apply_does(String setting, boolean restart, String lost) throws IOException {
-        SimulatedSkep skep = ownersHost("engine {}");
+    void the_first_plan_matches_what_apply_does(String setting, boolean restart, String overwritten)
+            throws IOException {
+        SimulatedSkep skep = createHostWithExistingConfig("engine {}");
         assertThat(skep.type("state", "rm", "engine.a").exit()).isZero();
-        write("engine {\n" + setting + "\n}");
+        writeTopology("engine {\n" + setting + "\n}");
 
         Left plan = skep.type("plan");
         restarts.set(0);
         Left apply = skep.type("apply", "-auto-approve");
 
-        String shown = plan.out() + plan.err();
+        String planOutput = plan.out() + plan.err();
         assertThat(apply.exit()).as(apply.out() + apply.err()).isZero();
         assertThat(restarts.get() > 0).isEqualTo(restart);
-        assertThat(shown.contains(RESTART)).as(shown).isEqualTo(restart);
-        assertThat(shown.contains(OVERWRITE)).as(shown).isEqualTo(!lost.isEmpty());
-        assertThat(shown).contains(lost).doesNotContain("canary");
+        assertThat(planOutput.contains(RESTART)).as(planOutput).isEqualTo(restart);
+        assertThat(planOutput.contains(OVERWRITE)).as(planOutput).isEqualTo(!overwritten.isEmpty());
+        assertThat(planOutput).contains(overwritten).doesNotContain("canary");
     }
 
     @Test
     void reads_an_existing_daemon_json_even_if_no_engine_is_installed() throws IOException {
-        SimulatedSkep skep = ownersHost("");
-        write("engine { insecure_registries = [\"new:5000\"] }");
+        SimulatedSkep skep = createHostWithExistingConfig("");
+        writeTopology("engine { insecure_registries = [\"new:5000\"] }");
 
         Left plan = skep.type("plan");
 
@@ -82,33 +83,34 @@ class ExistingEngineTest {
 
     @Test
     void a_later_plan_shows_the_restart_of_an_engine_outside_the_swarm() throws IOException {
-        SimulatedSkep skep = ownersHost("engine {}");
-        write("engine { log_driver = \"local\" }");
+        SimulatedSkep skep = createHostWithExistingConfig("engine {}");
+        writeTopology("engine { log_driver = \"local\" }");
 
         Left plan = skep.type("plan");
 
         assertThat(plan.out() + plan.err()).contains(RESTART, "on a will restart because of log_driver");
     }
 
-    private SimulatedSkep ownersHost(String engine) throws IOException {
+    private SimulatedSkep createHostWithExistingConfig(String engine) throws IOException {
         FakePace pace = new FakePace();
         SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
             @Override
-            public void before(String place, String act) {
-                restarts.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
+            public void before(String target, String action) {
+                restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
             }
 
             @Override
-            public void after(String place, String act) {}
+            public void after(String target, String action) {}
         });
         SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
-        write(engine);
+        writeTopology(engine);
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        context.write("a", "/etc/docker/daemon.json", OWNERS);
+        context.write("a", "/etc/docker/daemon.json", EXISTING_DAEMON_JSON);
         return skep;
     }
 
-    private void write(String engine) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), "host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
+    private void writeTopology(String engine) throws IOException {
+        Files.writeString(
+                directory.resolve("main.hcl"), "host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
     }
 }

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how skep reports a failed service rollout, and how a plan warns of one that cannot proceed. */ class FailedRolloutTest {
-    private static final String TILL = """
+/** Tests how skep reports a failed service rollout, and how a plan warns of one that cannot proceed. */
+class FailedRolloutTest {
+    private static final String SERVICE_WITH_SECRET = """
         secret "password" { value = sensitive(file("password")) }
         service "till" {
           image = "till:1"
@@ -27,12 +28,12 @@ import org.junit.jupiter.params.provider.CsvSource;
     @Test
     void the_output_of_the_failed_task_is_shown_without_secrets_and_is_not_stored() throws IOException {
         Files.writeString(directory.resolve("password"), "tiger-lily-9");
-        Fleet fleet = new Fleet(directory, TILL);
+        Fleet fleet = new Fleet(directory, SERVICE_WITH_SECRET);
         fleet.swarm().crashes("till:2", "no table for tiger-lily-9");
         fleet.edit("till:1", "till:2");
-        Left left = fleet.run("apply", "-auto-approve");
-        assertThat(left.exit()).isNotZero();
-        assertThat(left.out())
+        Left result = fleet.run("apply", "-auto-approve");
+        assertThat(result.exit()).isNotZero();
+        assertThat(result.out())
                 .contains("| no table for (sensitive value)", "skep logs till", "Fix the cause")
                 .doesNotContain("tiger");
         try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
@@ -56,7 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
                 directory,
                 "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  " + settings + " }");
         fleet.edit("web:1", "web:2");
-        assertThat(fleet.succeeds("plan").contains("has no capacity for a new task"))
+        assertThat(fleet.runSuccessfully("plan").contains("has no capacity for a new task"))
                 .isEqualTo(warns);
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class FieldScenarios {
 
-    static final String REFERRED = """
+    static final String REFERENCED_RESOURCES = """
             network "alpha" {}
             network "beta" {}
             secret "alpha" { driver { name = "vault" } }
@@ -38,13 +38,13 @@ public abstract class FieldScenarios {
             config "beta" { value = "2" }
             """;
 
-    private static final List<String> MOMENTS = List.of("without", "set", "changed", "removed");
+    private static final List<String> PHASES = List.of("without", "set", "changed", "removed");
 
     /**
      * The topology that was applied last. Removing one field yields the starting topology of the next, which need not
      * be applied again.
      */
-    private String settled = "";
+    private String lastApplied = "";
 
     /** Returns the directory that holds the topology. */
     protected abstract Path directory();
@@ -53,28 +53,28 @@ public abstract class FieldScenarios {
     protected abstract Pace pace();
 
     /** Returns the {@code driver} block for additional hosts. */
-    protected abstract String driver();
+    protected abstract String driverBlock();
 
     /** Returns a topology with a name, a manager {@code one} and a worker {@code two}. */
-    protected abstract String fleet();
+    protected abstract String baseTopology();
 
     /** Returns the attributes that every service sets. */
-    protected abstract Map<String, String> service();
+    protected abstract Map<String, String> serviceAttributes();
 
     /**
      * Returns whether the top-level fields of a node or the swarm are tested together, which saves time where each
      * apply is slow.
      */
-    protected abstract boolean together();
+    protected abstract boolean shouldBatchFields();
 
     @Test
     void service_fields_converge() throws IOException {
-        walk("service", REFERRED, service());
+        verifyFields("service", REFERENCED_RESOURCES, serviceAttributes());
     }
 
     @Test
     void network_fields_converge() throws IOException {
-        walk("network", """
+        verifyFields("network", """
                 config_network "alpha" { subnet = "10.81.0.0/24" }
                 config_network "beta" { subnet = "10.82.0.0/24" }
                 """, Map.of());
@@ -82,12 +82,12 @@ public abstract class FieldScenarios {
 
     @Test
     void config_network_fields_converge() throws IOException {
-        walk("config_network", "", Map.of());
+        verifyFields("config_network", "", Map.of());
     }
 
     @Test
     void config_fields_converge() throws IOException {
-        walk("config", "", Map.of("value", "\"old\""));
+        verifyFields("config", "", Map.of("value", "\"old\""));
     }
 
     @Test
@@ -95,18 +95,18 @@ public abstract class FieldScenarios {
         Files.writeString(directory().resolve("one.pem"), "one");
         Files.writeString(directory().resolve("two.pem"), "two");
         Files.writeString(directory().resolve("old.pem"), "old");
-        walk("secret", "", Map.of("value", "sensitive(file(\"old.pem\"))"));
+        verifyFields("secret", "", Map.of("value", "sensitive(file(\"old.pem\"))"));
     }
 
     @Test
-    protected void of_a_node() throws IOException {
-        walkNode();
+    protected void node_fields_converge() throws IOException {
+        verifyNodeFields();
     }
 
     /** Tests the fields of a node on a third host, one round at a time. */
-    protected final void walkNode() throws IOException {
-        for (List<Sample> round : rounds(samples("node", NodeType.BLOCK_SCHEMA))) {
-            alone(round, Map.of("role", "\"worker\""), """
+    protected final void verifyNodeFields() throws IOException {
+        for (List<FieldSample> round : rounds(samples("node", NodeType.BLOCK_SCHEMA))) {
+            verifyRound(round, Map.of("role", "\"worker\""), """
                     host "three" {
                       DRIVER
                       engine {}
@@ -119,39 +119,41 @@ public abstract class FieldScenarios {
     }
 
     @Test
-    protected void of_the_swarm() throws IOException, InterruptedException {
-        walkSwarm();
+    protected void swarm_fields_converge() throws IOException, InterruptedException {
+        verifySwarmFields();
     }
 
     /** Tests the fields that can change on a running swarm, one round at a time. */
-    protected final void walkSwarm() throws IOException, InterruptedException {
-        authority("one");
-        authority("two");
-        List<Sample> changeable = samples("swarm", schema("swarm")).stream()
+    protected final void verifySwarmFields() throws IOException, InterruptedException {
+        generateCa("one");
+        generateCa("two");
+        List<FieldSample> changeable = samples("swarm", schema("swarm")).stream()
                 .filter(sample -> !sample.attribute().replaces())
                 .toList();
-        for (List<Sample> round : rounds(changeable)) {
-            alone(round, Map.of(), "swarm {\n%s\n}\n");
+        for (List<FieldSample> round : rounds(changeable)) {
+            verifyRound(round, Map.of(), "swarm {\n%s\n}\n");
         }
     }
 
     @Test
     void rejects_changes_to_swarm_fields_that_are_fixed_at_initialization() throws IOException {
-        List<Sample> fixed = samples("swarm", schema("swarm")).stream()
+        List<FieldSample> fixed = samples("swarm", schema("swarm")).stream()
                 .filter(sample -> sample.attribute().replaces())
                 .toList();
         assertThat(fixed).isNotEmpty();
-        String all = fixed.stream().map(sample -> sample.body("set", Map.of())).collect(Collectors.joining());
-        Files.writeString(directory().resolve("main.hcl"), fleet() + "swarm {\n" + all + "}\n");
-        settle("set");
-        for (Sample sample : fixed) {
-            for (String moment : List.of("changed", "removed")) {
-                String other = all.replace(sample.body("set", Map.of()), sample.body(moment, Map.of()));
-                Files.writeString(directory().resolve("main.hcl"), fleet() + "swarm {\n" + other + "}\n");
+        String allFields =
+                fixed.stream().map(sample -> sample.body("set", Map.of())).collect(Collectors.joining());
+        Files.writeString(directory().resolve("main.hcl"), baseTopology() + "swarm {\n" + allFields + "}\n");
+        applyAndVerify("set");
+        for (FieldSample sample : fixed) {
+            for (String phase : List.of("changed", "removed")) {
+                String modified = allFields.replace(sample.body("set", Map.of()), sample.body(phase, Map.of()));
+                Files.writeString(directory().resolve("main.hcl"), baseTopology() + "swarm {\n" + modified + "}\n");
                 Left refused = skep().type("plan");
-                assertThat(refused.exit()).as(sample.key() + " " + moment).isNotZero();
+                assertThat(refused.exit()).as(sample.key() + " " + phase).isNotZero();
                 assertThat((refused.out() + refused.err()).replaceAll("\\s+", " "))
-                        .contains("These settings are fixed when the swarm is initialized: " + sample.attribute().name());
+                        .contains("These settings are fixed when the swarm is initialized: "
+                                + sample.attribute().name());
             }
         }
     }
@@ -161,29 +163,30 @@ public abstract class FieldScenarios {
     }
 
     /** Generates a self-signed CA as {@code NAME.pem} and {@code NAME.key}. */
-    private void authority(String name) throws IOException, InterruptedException {
-        String line = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650"
+    private void generateCa(String name) throws IOException, InterruptedException {
+        String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650"
                 + " -subj /CN=NAME -keyout NAME.key -out NAME.pem";
-        Process making = new ProcessBuilder(line.replace("NAME", name).split(" ", -1))
+        Process openssl = new ProcessBuilder(command.replace("NAME", name).split(" ", -1))
                 .directory(directory().toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(making.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(making.waitFor()).as(said).isZero();
+        String output = new String(openssl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(openssl.waitFor()).as(output).isZero();
     }
 
     /** Tests all fields of a resource kind at once, with a separate resource for each field. */
-    void walk(String kind, String more, Map<String, String> always) throws IOException {
-        List<Sample> samples = samples(kind, schema(kind));
-        for (String moment : MOMENTS) {
-            String blocks =
-                    samples.stream().map(sample -> sample.block(moment, always)).collect(Collectors.joining());
-            Files.writeString(directory().resolve("main.hcl"), fleet() + more + blocks);
-            String told = settle(moment);
-            if (moment.equals("set") || moment.equals("changed")) {
+    void verifyFields(String kind, String extraBlocks, Map<String, String> commonAttributes) throws IOException {
+        List<FieldSample> samples = samples(kind, schema(kind));
+        for (String phase : PHASES) {
+            String blocks = samples.stream()
+                    .map(sample -> sample.block(phase, commonAttributes))
+                    .collect(Collectors.joining());
+            Files.writeString(directory().resolve("main.hcl"), baseTopology() + extraBlocks + blocks);
+            String output = applyAndVerify(phase);
+            if (phase.equals("set") || phase.equals("changed")) {
                 samples.stream()
-                        .filter(Sample::changes)
-                        .forEach(sample -> assertThat(told).as(moment).contains(kind + "." + sample.name()));
+                        .filter(FieldSample::causesChange)
+                        .forEach(sample -> assertThat(output).as(phase).contains(kind + "." + sample.name()));
             }
         }
     }
@@ -192,11 +195,11 @@ public abstract class FieldScenarios {
      * Groups the samples into rounds. Fields that force replacement are kept apart, because a replacement would hide
      * whether the other fields are updated in place.
      */
-    private List<List<Sample>> rounds(List<Sample> samples) {
+    private List<List<FieldSample>> rounds(List<FieldSample> samples) {
         return List.copyOf(samples.stream()
                 .collect(Collectors.groupingBy(
-                        sample -> together()
-                                        && sample.within().isEmpty()
+                        sample -> shouldBatchFields()
+                                        && sample.enclosingBlocks().isEmpty()
                                         && !sample.key().equals("node.role")
                                 ? "replaces: " + sample.attribute().replaces()
                                 : sample.key(),
@@ -206,25 +209,25 @@ public abstract class FieldScenarios {
     }
 
     /** Tests the fields of one round on a single resource. */
-    void alone(List<Sample> round, Map<String, String> always, String block) throws IOException {
-        Sample sample = round.getFirst();
-        String keys = round.stream().map(Sample::key).collect(Collectors.joining(", "));
-        List<String> told = new ArrayList<>();
-        for (String moment : MOMENTS) {
+    void verifyRound(List<FieldSample> round, Map<String, String> commonAttributes, String block) throws IOException {
+        FieldSample sample = round.getFirst();
+        String keys = round.stream().map(FieldSample::key).collect(Collectors.joining(", "));
+        List<String> outputs = new ArrayList<>();
+        for (String phase : PHASES) {
             String body = round.stream()
-                    .map(each -> each.body(moment, each.equals(sample) ? always : Map.of()))
+                    .map(each -> each.body(phase, each.equals(sample) ? commonAttributes : Map.of()))
                     .collect(Collectors.joining());
             Files.writeString(
                     directory().resolve("main.hcl"),
-                    fleet() + block.replace("DRIVER", driver()).replace("%s", body));
-            told.add(settle(keys + " " + moment));
+                    baseTopology() + block.replace("DRIVER", driverBlock()).replace("%s", body));
+            outputs.add(applyAndVerify(keys + " " + phase));
         }
         String address = sample.kind().equals("swarm") ? "swarm.cluster" : sample.kind() + ".three";
-        assertThat(told.subList(1, 3).stream().anyMatch(text -> text.contains(address)))
+        assertThat(outputs.subList(1, 3).stream().anyMatch(text -> text.contains(address)))
                 .as(keys)
-                .isEqualTo(round.stream().anyMatch(Sample::changes));
+                .isEqualTo(round.stream().anyMatch(FieldSample::causesChange));
         if (round.size() > 1) {
-            round.forEach(each -> assertThat(told.get(1) + told.get(2))
+            round.forEach(each -> assertThat(outputs.get(1) + outputs.get(2))
                     .contains(each.attribute().name()));
         }
     }
@@ -233,19 +236,17 @@ public abstract class FieldScenarios {
      * Applies the current topology, asserts that the next plan is empty, and returns the output of the apply. Returns
      * an empty string if the topology has not changed.
      */
-    private String settle(String moment) throws IOException {
-        String written = Files.readString(directory().resolve("main.hcl"));
-        if (written.equals(settled)) {
+    private String applyAndVerify(String phase) throws IOException {
+        String topology = Files.readString(directory().resolve("main.hcl"));
+        if (topology.equals(lastApplied)) {
             return "";
         }
-        settled = written;
-        Left applied = skep().type("apply", "-auto-approve");
-        assertThat(applied.exit())
-                .as(moment + "\n" + applied.out() + applied.err())
-                .isZero();
+        lastApplied = topology;
+        Left apply = skep().type("apply", "-auto-approve");
+        assertThat(apply.exit()).as(phase + "\n" + apply.out() + apply.err()).isZero();
         Left plan = skep().type("plan", "-detailed-exitcode", "-concise");
-        assertThat(plan.exit()).as(moment + "\n" + plan.out() + plan.err()).isZero();
-        return applied.out();
+        assertThat(plan.exit()).as(phase + "\n" + plan.out() + plan.err()).isZero();
+        return apply.out();
     }
 
     private static Schema schema(String kind) {
@@ -256,19 +257,19 @@ public abstract class FieldScenarios {
                 .schema();
     }
 
-    static List<Sample> samples(String kind, Schema schema) {
-        List<Sample> samples = new ArrayList<>();
+    static List<FieldSample> samples(String kind, Schema schema) {
+        List<FieldSample> samples = new ArrayList<>();
         collect(samples, kind, List.of(), schema);
         assertThat(samples).isNotEmpty();
         return samples;
     }
 
-    private static void collect(List<Sample> samples, String kind, List<Nested> within, Schema schema) {
+    private static void collect(List<FieldSample> samples, String kind, List<Nested> enclosingBlocks, Schema schema) {
         for (Attribute attribute : schema.attributes()) {
-            Sample.of(kind, within, attribute).ifPresent(samples::add);
+            FieldSample.of(kind, enclosingBlocks, attribute).ifPresent(samples::add);
         }
         for (Nested block : schema.blocks()) {
-            List<Nested> inner = new ArrayList<>(within);
+            List<Nested> inner = new ArrayList<>(enclosingBlocks);
             inner.add(block);
             collect(samples, kind, inner, block.schema());
         }

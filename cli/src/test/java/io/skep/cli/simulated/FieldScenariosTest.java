@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FieldScenariosTest extends FieldScenarios {
     /** Fields that have only one valid value. */
-    private static final Set<String> ONE_VALUE = Set.of("swarm.external_ca.protocol");
+    private static final Set<String> SINGLE_VALUE_FIELDS = Set.of("swarm.external_ca.protocol");
 
     @TempDir
     private Path directory;
@@ -39,17 +39,17 @@ class FieldScenariosTest extends FieldScenarios {
     }
 
     @Override
-    protected String driver() {
+    protected String driverBlock() {
         return "driver \"simulated\" {}";
     }
 
     @Override
-    protected boolean together() {
+    protected boolean shouldBatchFields() {
         return false;
     }
 
     @Override
-    protected String fleet() {
+    protected String baseTopology() {
         return """
                 skep { name = "fields" }
                 host "one" {
@@ -66,13 +66,13 @@ class FieldScenariosTest extends FieldScenarios {
     }
 
     @Override
-    protected Map<String, String> service() {
+    protected Map<String, String> serviceAttributes() {
         return Map.of("image", "\"web:1\"");
     }
 
     @Test
     void volume_fields_converge() throws IOException {
-        walk("volume", REFERRED, Map.of("driver", "\"csi\""));
+        verifyFields("volume", REFERENCED_RESOURCES, Map.of("driver", "\"csi\""));
     }
 
     @Test
@@ -86,9 +86,9 @@ class FieldScenariosTest extends FieldScenarios {
                   }
                 }
                 """;
-        Map<String, String> always = Map.of("role", "\"manager\"", "discovery", "\"nodes://10.9.9.9:2376\"");
-        for (Sample sample : samples("legacy_swarm", LegacySchema.BLOCK)) {
-            alone(List.of(sample), always, body);
+        Map<String, String> commonAttributes = Map.of("role", "\"manager\"", "discovery", "\"nodes://10.9.9.9:2376\"");
+        for (FieldSample sample : samples("legacy_swarm", LegacySchema.BLOCK)) {
+            verifyRound(List.of(sample), commonAttributes, body);
         }
     }
 
@@ -111,31 +111,33 @@ class FieldScenariosTest extends FieldScenarios {
     void every_field_has_its_scenario_and_every_scenario_its_field() {
         TreeSet<String> fields = new TreeSet<>();
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
-            collectKeys(fields, type.kind() + ".", written(type));
+            collectKeys(fields, type.kind() + ".", configurableSchema(type));
         }
-        TreeSet<String> tried = new TreeSet<>();
+        TreeSet<String> tested = new TreeSet<>();
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
-            samples(type.kind(), written(type)).forEach(sample -> {
+            samples(type.kind(), configurableSchema(type)).forEach(sample -> {
                 assertThat(sample.body("set", Map.of()))
                         .as(sample.key())
                         .isNotEqualTo(sample.body("without", Map.of()));
                 assertThat(sample.body("set", Map.of()).equals(sample.body("changed", Map.of())))
                         .as(sample.key() + " is changed to another value")
-                        .isEqualTo(ONE_VALUE.contains(sample.key()));
-                tried.add(sample.key());
+                        .isEqualTo(SINGLE_VALUE_FIELDS.contains(sample.key()));
+                tested.add(sample.key());
             });
         }
-        tried.addAll(Sample.TAKEN_UP);
+        tested.addAll(FieldSample.IMPORT_ONLY);
 
-        assertThat(tried).isEqualTo(fields);
-        assertThat(fields).as("fields that have a sample but no longer exist").containsAll(Sample.named());
+        assertThat(tested).isEqualTo(fields);
+        assertThat(fields)
+                .as("fields that have a sample but no longer exist")
+                .containsAll(FieldSample.referencedKeys());
     }
 
     /**
      * Returns the schema of the configurable fields. For resources declared inside a host block, the resource's own
      * schema also includes fields that only a refresh sets.
      */
-    private static Schema written(ResourceType type) {
+    private static Schema configurableSchema(ResourceType type) {
         return switch (type.kind()) {
             case "node" -> NodeType.BLOCK_SCHEMA;
             case "legacy_swarm" -> LegacySchema.BLOCK;

@@ -38,7 +38,7 @@ final class Fleet {
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
         file = Files.writeString(directory.resolve("main.hcl"), HOSTS + blocks);
-        succeeds("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
     }
 
     void edit(String from, String to) throws IOException {
@@ -47,15 +47,15 @@ final class Fleet {
         Files.writeString(file, text.replace(from, to));
     }
 
-    String succeeds(String... arguments) {
-        return exits(0, arguments);
+    String runSuccessfully(String... arguments) {
+        return runExpecting(0, arguments);
     }
 
     /** Runs skep, asserts its exit code, and returns all output with whitespace collapsed to single spaces. */
-    String exits(int code, String... arguments) {
-        Left left = skep.type(arguments);
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(code);
-        return (left.out() + left.err()).replaceAll("\\s+", " ");
+    String runExpecting(int exitCode, String... arguments) {
+        Left result = skep.type(arguments);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 
     FakeSwarm swarm() {

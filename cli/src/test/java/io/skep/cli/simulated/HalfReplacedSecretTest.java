@@ -24,16 +24,16 @@ class HalfReplacedSecretTest {
             """;
 
     /** Fails the single request at which the countdown reaches zero. */
-    private record Refusing(AtomicInteger left) implements Fate {
+    private record FailNthRequest(AtomicInteger countdown) implements Fate {
         @Override
-        public void before(String place, String act) throws RemoteException {
-            if (act.startsWith("dial") && left.decrementAndGet() == 0) {
+        public void before(String target, String action) throws RemoteException {
+            if (action.startsWith("dial") && countdown.decrementAndGet() == 0) {
                 throw new RemoteException("refused", false);
             }
         }
 
         @Override
-        public void after(String place, String act) {}
+        public void after(String target, String action) {}
     }
 
     @TempDir
@@ -41,20 +41,21 @@ class HalfReplacedSecretTest {
 
     @Test
     void removes_both_the_deposed_and_the_new_secret() throws IOException {
-        AtomicInteger left = new AtomicInteger();
+        AtomicInteger countdown = new AtomicInteger();
         FakePace pace = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Refusing(left))) {
+        try (SimulatedWorld context =
+                SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new FailNthRequest(countdown))) {
             SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
-            boolean struck = true;
-            for (int request = 1; struck; request++) {
-                assertThat(applied(skep, "secret \"db\" { driver { name = \"one\" } }")
+            boolean failureInjected = true;
+            for (int request = 1; failureInjected; request++) {
+                assertThat(applyWith(skep, "secret \"db\" { driver { name = \"one\" } }")
                                 .exit())
                         .isZero();
-                left.set(request);
-                applied(skep, "secret \"db\" { driver { name = \"two\" } }");
-                struck = left.getAndSet(0) <= 0;
+                countdown.set(request);
+                applyWith(skep, "secret \"db\" { driver { name = \"two\" } }");
+                failureInjected = countdown.getAndSet(0) <= 0;
 
-                Left removed = applied(skep, "");
+                Left removed = applyWith(skep, "");
 
                 assertThat(removed.exit()).as(removed.out() + removed.err()).isZero();
                 assertThat(context.swarms())
@@ -63,7 +64,7 @@ class HalfReplacedSecretTest {
         }
     }
 
-    private Left applied(SimulatedSkep skep, String secret) throws IOException {
+    private Left applyWith(SimulatedSkep skep, String secret) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), HOST + secret);
         return skep.type("apply", "-auto-approve");
     }

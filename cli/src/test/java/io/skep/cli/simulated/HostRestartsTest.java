@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HostRestartsTest {
 
-    private static final String DAEMON = "/etc/docker/daemon.json";
+    private static final String DAEMON_JSON = "/etc/docker/daemon.json";
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             host "manager" {
@@ -57,7 +57,7 @@ class HostRestartsTest {
             """;
 
     /** A simulated driver whose machines reboot when their memory changes, like virtual machines. */
-    private record Resized(Driver machines) implements Driver {
+    private record ResizableDriver(Driver delegate) implements Driver {
 
         @Override
         public String name() {
@@ -76,39 +76,39 @@ class HostRestartsTest {
 
         @Override
         public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-            return machines.find(site, tag);
+            return delegate.find(site, tag);
         }
 
         @Override
         public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-            return machines.create(site, tag);
+            return delegate.create(site, tag);
         }
 
         @Override
         public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-            machines.destroy(site, tag);
+            delegate.destroy(site, tag);
         }
     }
 
     @TempDir
     private Path directory;
 
-    private final List<String> started = new ArrayList<>();
+    private final List<String> reboots = new ArrayList<>();
     private boolean rebootsHosts;
     private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
 
     @BeforeEach
     void createSwarmOfSmallHosts() throws IOException {
-        Drivers.register(new Resized(new SimulatedDriver()));
+        Drivers.register(new ResizableDriver(new SimulatedDriver()));
         context.close();
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new RebootRecorder());
         skep = new SimulatedSkep(directory, context, pace);
-        write(TOPOLOGY);
+        writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
-        started.clear();
-        write(TOPOLOGY.replace("memory = 1", "memory = 2"));
+        reboots.clear();
+        writeTopology(TOPOLOGY.replace("memory = 1", "memory = 2"));
     }
 
     @AfterEach
@@ -121,23 +121,25 @@ class HostRestartsTest {
         Left plan = skep.type("plan");
         Left resized = skep.type("apply", "-auto-approve", "-parallelism=1");
 
-        assertThat(plan.out()).contains("host.worker[\\\"delta\\\"], which restarts (the node is drained first and checked afterward)");
+        assertThat(plan.out())
+                .contains(
+                        "host.worker[\\\"delta\\\"], which restarts (the node is drained first and checked afterward)");
         assertThat(resized.err()).isEmpty();
-        assertThat(started)
+        assertThat(reboots)
                 .containsExactly(
                         "delta while [delta] are drained",
                         "echo while [echo] are drained",
                         "bravo while [bravo] are drained",
                         "charlie while [charlie] are drained",
                         "alpha while [alpha] are drained");
-        assertThat(drained()).isEmpty();
+        assertThat(drainedHosts()).isEmpty();
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void no_other_host_is_rebooted_until_the_first_starts_a_container() throws Exception {
         // An engine reads this file when it starts, and then fails to start any container.
-        context.write("delta", DAEMON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
+        context.write("delta", DAEMON_JSON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
         rebootsHosts = true;
 
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -145,31 +147,31 @@ class HostRestartsTest {
 
             assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
             assertThat(failed.out() + failed.err()).contains("delta: Docker Engine cannot start containers");
-            assertThat(started).containsExactly("delta while [delta] are drained");
-            assertThat(drained()).containsExactly("delta");
+            assertThat(reboots).containsExactly("delta while [delta] are drained");
+            assertThat(drainedHosts()).containsExactly("delta");
         }
 
-        context.write("delta", DAEMON, "{}");
+        context.write("delta", DAEMON_JSON, "{}");
         context.reboot("delta", Duration.ZERO);
 
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
-        assertThat(started).hasSize(5);
-        assertThat(drained()).isEmpty();
+        assertThat(reboots).hasSize(5);
+        assertThat(drainedHosts()).isEmpty();
     }
 
     @Test
     void refuses_to_reboot_managers_without_waiting_for_them_and_suggests_a_command() {
-        for (String word : List.of("-target=host.manager", "-refresh=false")) {
-            Left refused = skep.type("apply", "-auto-approve", word);
+        for (String flag : List.of("-target=host.manager", "-refresh=false")) {
+            Left refused = skep.type("apply", "-auto-approve", flag);
 
-            assertThat(refused.exit()).as(word).isNotZero();
+            assertThat(refused.exit()).as(flag).isNotZero();
             assertThat(refused.err().replaceAll("\\s+", " "))
                     .contains("Several managers would be down at once", "-target='node.manager[\"bravo\"]'");
         }
-        assertThat(started).isEmpty();
+        assertThat(reboots).isEmpty();
     }
 
-    private List<String> drained() {
+    private List<String> drainedHosts() {
         return context.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .filter(node ->
@@ -178,24 +180,24 @@ class HostRestartsTest {
                 .toList();
     }
 
-    private void write(String topology) throws IOException {
+    private void writeTopology(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
     }
 
     /** Records which nodes are drained whenever a machine is created or changed. */
-    private final class Watched implements Fate {
+    private final class RebootRecorder implements Fate {
 
         @Override
-        public void before(String place, String act) {
-            if (act.equals("create")) {
-                started.add(place + " while " + drained() + " are drained");
+        public void before(String target, String action) {
+            if (action.equals("create")) {
+                reboots.add(target + " while " + drainedHosts() + " are drained");
             }
         }
 
         @Override
-        public void after(String place, String act) {
-            if (rebootsHosts && act.equals("create")) {
-                context.reboot(place, Duration.ofSeconds(20));
+        public void after(String target, String action) {
+            if (rebootsHosts && action.equals("create")) {
+                context.reboot(target, Duration.ofSeconds(20));
             }
         }
     }

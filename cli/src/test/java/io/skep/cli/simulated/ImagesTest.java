@@ -31,8 +31,8 @@ class ImagesTest {
             }
             """;
     private static final String IMAGE = "registry.shop/web:2";
-    private static final String FIRST = "sha256:" + "1".repeat(64);
-    private static final String SECOND = "sha256:" + "2".repeat(64);
+    private static final String FIRST_DIGEST = "sha256:" + "1".repeat(64);
+    private static final String SECOND_DIGEST = "sha256:" + "2".repeat(64);
 
     @TempDir
     private Path directory;
@@ -46,61 +46,61 @@ class ImagesTest {
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
         Files.writeString(directory.resolve("main.hcl"), FLEET);
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
         Files.writeString(directory.resolve("main.hcl"), FLEET + SERVICE);
     }
 
     @Test
     void a_saved_plan_pins_the_digest_even_if_the_tag_moves() {
-        context.engine("m").registry().stubImage(IMAGE, FIRST, "linux/amd64");
-        assertThat(must("plan", "-out", "saved")).contains(IMAGE + "@" + FIRST);
-        context.engine("m").registry().stubImage(IMAGE, SECOND, "linux/amd64");
+        context.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/amd64");
+        assertThat(runSuccessfully("plan", "-out", "saved")).contains(IMAGE + "@" + FIRST_DIGEST);
+        context.engine("m").registry().stubImage(IMAGE, SECOND_DIGEST, "linux/amd64");
 
-        must("apply", "saved");
+        runSuccessfully("apply", "saved");
 
-        assertThat(running()).isEqualTo(IMAGE + "@" + FIRST);
-        must("plan", "-detailed-exitcode");
-        must("plan", "-detailed-exitcode", "-refresh=false");
+        assertThat(deployedImage()).isEqualTo(IMAGE + "@" + FIRST_DIGEST);
+        runSuccessfully("plan", "-detailed-exitcode");
+        runSuccessfully("plan", "-detailed-exitcode", "-refresh=false");
     }
 
     @Test
     void warns_of_an_unresolvable_image_and_applies_it_once() {
         context.engine("m").registry().denyImage(IMAGE, "no such image");
 
-        String plan = must("plan");
+        String plan = runSuccessfully("plan");
         assertThat(plan).contains("Cannot resolve image", "service.web (main.hcl:7:", "no such image");
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
 
-        assertThat(running()).isEqualTo(IMAGE);
-        assertThat(must("plan", "-detailed-exitcode")).doesNotContain("Cannot resolve image");
+        assertThat(deployedImage()).isEqualTo(IMAGE);
+        assertThat(runSuccessfully("plan", "-detailed-exitcode")).doesNotContain("Cannot resolve image");
     }
 
     @Test
     void a_global_service_is_not_waited_for_on_nodes_of_another_platform() throws IOException {
-        nodesAreIntels();
+        setNodePlatformsToAmd64();
         Files.writeString(
                 directory.resolve("main.hcl"),
                 FLEET + "service \"a\" { image = \"web:1\"  mode = \"global\"  platforms = [\"linux/s390x\"] }");
 
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
 
         assertThat(context.swarms()).allMatch(swarm -> swarm.objects("tasks").isEmpty());
     }
 
     @Test
     void rejects_an_image_that_no_node_can_run_unless_its_service_is_excluded() {
-        nodesAreIntels();
-        context.engine("m").registry().stubImage(IMAGE, FIRST, "linux/s390x");
+        setNodePlatformsToAmd64();
+        context.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/s390x");
 
         Left refused = skep.type("plan");
 
         assertThat(refused.exit()).isNotZero();
         assertThat(refused.out() + refused.err())
                 .contains("No node can run the image", "main.hcl:7:", "m is linux/amd64");
-        must("plan", "-exclude=service.web");
+        runSuccessfully("plan", "-exclude=service.web");
     }
 
-    private void nodesAreIntels() {
+    private void setNodePlatformsToAmd64() {
         context.swarms()
                 .forEach(swarm -> swarm.objects("nodes")
                         .forEach(node -> ((ObjectNode) node.path("Description"))
@@ -109,13 +109,13 @@ class ImagesTest {
                                         EngineJson.object().put("OS", "linux").put("Architecture", "x86_64"))));
     }
 
-    private String must(String... words) {
-        Left left = skep.type(words);
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        return (left.out() + left.err()).replaceAll("\\s+", " ");
+    private String runSuccessfully(String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 
-    private String running() {
+    private String deployedImage() {
         return context.swarms()
                 .iterator()
                 .next()

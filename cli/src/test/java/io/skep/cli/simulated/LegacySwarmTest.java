@@ -47,7 +47,7 @@ class LegacySwarmTest {
             }
             """;
 
-    private static final String MODERN = """
+    private static final String SWARM_MODE = """
             skep { name = "old" }
             host "agent" {
               for_each = toset(["bravo", "charlie"])
@@ -69,7 +69,7 @@ class LegacySwarmTest {
 
     private static final List<String> HOSTS = List.of("alpha", "bravo", "charlie");
 
-    private static final String BARE = """
+    private static final String ENGINE_ONLY = """
             skep { name = "old" }
 
             host "alpha" {
@@ -85,73 +85,75 @@ class LegacySwarmTest {
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void world() throws IOException {
+    void setUp() throws IOException {
         FakePace pace = new FakePace();
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
-        write(LEGACY);
+        writeTopology(LEGACY);
     }
 
     @Test
     void builds_the_discovery_url_from_the_addresses_of_its_hosts() {
-        assertThat(must("apply", "-auto-approve")).contains("Run swarm-agent-master on alpha", "Run swarm-agent on");
+        assertThat(runSuccessfully("apply", "-auto-approve"))
+                .contains("Run swarm-agent-master on alpha", "Run swarm-agent on");
 
         String nodes = "nodes://" + context.engine("bravo").address() + ":2376,"
                 + context.engine("charlie").address() + ":2376";
-        assertThat(command("alpha", "swarm-agent-master"))
+        assertThat(containerCommand("alpha", "swarm-agent-master"))
                 .isEqualTo("manage -H tcp://0.0.0.0:3376 --strategy binpack --advertise "
                         + context.engine("alpha").address() + ":3376 " + nodes);
-        assertThat(command("bravo", "swarm-agent"))
+        assertThat(containerCommand("bravo", "swarm-agent"))
                 .isEqualTo(
                         "join --advertise " + context.engine("bravo").address() + ":2376 consul://10.9.9.9:8500/swarm");
-        nothingToDo();
+        assertNoChanges();
     }
 
     @Test
     void status_shows_each_role_and_what_the_manager_reports() {
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
 
-        assertThat(must("status"))
+        assertThat(runSuccessfully("status"))
                 .containsPattern("Legacy swarm nodes://\\S+\nHOST +ROLE +CONTAINER +STATE +STRATEGY")
                 .containsPattern("alpha +manager +swarm-agent-master +running +binpack +\\S+:3376 +swarm:1.2.9")
                 .contains("The manager on alpha reports: primary, strategy binpack, 2 engines")
                 .containsPattern("\\S+ +\\S+:2376 +Healthy")
                 .contains("Legacy swarm consul://10.9.9.9:8500/swarm")
                 .contains("No drift.");
-        assertThat(must("status", "-json"))
+        assertThat(runSuccessfully("status", "-json"))
                 .contains("\"legacy_swarm\":[", "\"container\":\"swarm-agent-master\",\"role\":\"manager\"")
                 .contains("\"running\":true,\"ours\":true", "\"pool\":{\"answers\":true,\"role\":\"primary\"");
 
         containers("alpha")
-                .updateExternally("swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
-        assertThat(must("status"))
+                .updateExternally(
+                        "swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
+        assertThat(runSuccessfully("status"))
                 .contains("legacy_swarm.alpha was changed outside of skep: running")
                 .contains("Legacy swarm container swarm-agent-master on alpha is not running.");
-        assertThat(must("status", "-json")).contains("\"pool\":{\"answers\":false,\"why\":");
+        assertThat(runSuccessfully("status", "-json")).contains("\"pool\":{\"answers\":false,\"why\":");
     }
 
     @Test
     void recreates_a_container_that_was_removed_outside_of_skep() {
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
         containers("bravo").removeExternally("swarm-agent");
 
-        assertThat(must("plan", "-concise")).contains("1 to add, 0 to change, 0 to destroy");
-        must("apply", "-auto-approve");
+        assertThat(runSuccessfully("plan", "-concise")).contains("1 to add, 0 to change, 0 to destroy");
+        runSuccessfully("apply", "-auto-approve");
 
         assertThat(containers("bravo").findByName("swarm-agent")).isPresent();
-        nothingToDo();
+        assertNoChanges();
     }
 
     @Test
     void migration_to_swarm_mode_removes_the_legacy_swarm_first_and_keeps_user_containers() throws IOException {
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
         containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
-        write(MODERN);
+        writeTopology(SWARM_MODE);
 
-        assertThat(must("plan", "-concise")).contains("5 to add, 0 to change, 3 to destroy");
-        String applied = must("apply", "-auto-approve", "-parallelism=1");
+        assertThat(runSuccessfully("plan", "-concise")).contains("5 to add, 0 to change, 3 to destroy");
+        String applyOutput = runSuccessfully("apply", "-auto-approve", "-parallelism=1");
 
-        assertThat(applied)
+        assertThat(applyOutput)
                 .containsSubsequence(
                         "Remove swarm-agent-master from alpha",
                         "Remove swarm-agent from",
@@ -163,77 +165,81 @@ class LegacySwarmTest {
                     .extracting(each -> each.path("Name").asString(""))
                     .containsExactlyElementsOf(host.equals("bravo") ? List.of("/shop") : List.of());
         }
-        assertThat(must("status")).contains("web", "3/3").doesNotContain("Legacy");
-        nothingToDo();
+        assertThat(runSuccessfully("status")).contains("web", "3/3").doesNotContain("Legacy");
+        assertNoChanges();
     }
 
     @Test
     void the_next_apply_completes_a_migration_that_was_killed() throws IOException {
-        Path all = directory;
+        Path root = directory;
         boolean killed = true;
-        int at = 1;
+        int killPoint = 1;
         // Trying every kill point takes half a minute. The stride is odd, so kills land both before and after actions.
-        for (; killed; at += 7) {
-            directory = Files.createDirectory(all.resolve("at-" + at));
-            Mortal mortal = new Mortal();
+        for (; killed; killPoint += 7) {
+            directory = Files.createDirectory(root.resolve("at-" + killPoint));
+            ProcessKiller killer = new ProcessKiller();
             FakePace pace = new FakePace();
-            context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, mortal);
+            context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, killer);
             skep = new SimulatedSkep(directory, context, pace);
-            write(LEGACY);
-            must("apply", "-auto-approve");
+            writeTopology(LEGACY);
+            runSuccessfully("apply", "-auto-approve");
             containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
-            write(MODERN);
+            writeTopology(SWARM_MODE);
 
-            mortal.life = Life.until(at);
+            killer.lifetime = ProcessLifetime.killedAt(killPoint);
             skep.type("apply", "-auto-approve");
-            killed = mortal.life.over();
-            mortal.life = Life.whole();
+            killed = killer.lifetime.hasEnded();
+            killer.lifetime = ProcessLifetime.unlimited();
 
             for (String host : HOSTS) {
                 if (context.engine(host).member().state().equals("active")) {
-                    assertThat(legacy(host)).as(host + ", killed at " + at).isEmpty();
+                    assertThat(legacyContainerNames(host))
+                            .as(host + ", killed at " + killPoint)
+                            .isEmpty();
                 }
             }
-            must("apply", "-auto-approve");
-            nothingToDo();
-            HOSTS.forEach(host -> assertThat(legacy(host)).as(host).isEmpty());
+            runSuccessfully("apply", "-auto-approve");
+            assertNoChanges();
+            HOSTS.forEach(
+                    host -> assertThat(legacyContainerNames(host)).as(host).isEmpty());
             assertThat(containers("bravo").findByName("shop")).isPresent();
         }
-        assertThat(at).as("number of kill points").isGreaterThan(100);
+        assertThat(killPoint).as("number of kill points").isGreaterThan(100);
     }
 
     @Test
     void rejects_an_engine_with_a_cluster_store_before_changing_anything() throws IOException {
-        must("apply", "-auto-approve");
+        runSuccessfully("apply", "-auto-approve");
         context.engine("alpha").clusterStore("consul://10.9.9.9:8500");
-        write(MODERN);
+        writeTopology(SWARM_MODE);
 
         Left plan = skep.type("plan");
         assertThat(plan.exit()).isEqualTo(8);
-        assertThat(unwrapped(plan.err()))
+        assertThat(unwrap(plan.err()))
                 .contains("Engine is incompatible with swarm mode")
                 .contains("node.alpha is configured as a swarm node", "--cluster-store=consul://10.9.9.9:8500")
                 .contains("10-machine.conf");
 
-        write(MODERN.replace("engine {}", "engine { options = { cluster-store = \"consul://10.9.9.9:8500\" } }"));
-        assertThat(unwrapped(skep.type("plan").err()))
+        writeTopology(
+                SWARM_MODE.replace("engine {}", "engine { options = { cluster-store = \"consul://10.9.9.9:8500\" } }"));
+        assertThat(unwrap(skep.type("plan").err()))
                 .contains("the options of engine.alpha (main.hcl:10:3) include cluster-store")
                 .contains("Remove these options");
     }
 
     @Test
     void detects_imports_and_migrates_a_docker_machine_swarm() throws IOException {
-        dockerMachine();
+        createDockerMachineSwarm();
 
         Left doctor = skep.type("doctor", "-no-ports");
         assertThat(doctor.exit()).as(doctor.out() + doctor.err()).isZero();
         assertThat(doctor.out())
                 .containsPattern("alpha +manager +swarm-agent-master \\(unmanaged\\) +running")
-                .contains(
-                        "Warning: alpha: the host is in a legacy swarm that skep did not create: " + "swarm-agent-master, swarm-agent.")
+                .contains("Warning: alpha: the host is in a legacy swarm that skep did not create: "
+                        + "swarm-agent-master, swarm-agent.")
                 .contains("Import it with `skep adopt`");
 
-        assertThat(must("adopt")).contains("legacy_swarm (1): discovery, image, role");
+        assertThat(runSuccessfully("adopt")).contains("legacy_swarm (1): discovery, image, role");
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
                   legacy_swarm {
                     role      = "manager"
@@ -247,22 +253,25 @@ class LegacySwarmTest {
                   id = "swarm-agent-master"
                 }
                 """);
-        assertThat(must("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
-        nothingToDo();
-        assertThat(containers("alpha").findByName("swarm-agent-master").orElseThrow().at("/Config/Labels"))
+        assertThat(runSuccessfully("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
+        assertNoChanges();
+        assertThat(containers("alpha")
+                        .findByName("swarm-agent-master")
+                        .orElseThrow()
+                        .at("/Config/Labels"))
                 .isEqualTo(EngineJson.object());
 
         Files.delete(directory.resolve("adopted.hcl"));
-        write(BARE.replace("engine {}\n", "engine {}\n  swarm { role = \"manager\" }\n"));
-        must("apply", "-auto-approve");
+        writeTopology(ENGINE_ONLY.replace("engine {}\n", "engine {}\n  swarm { role = \"manager\" }\n"));
+        runSuccessfully("apply", "-auto-approve");
         assertThat(containers("alpha").all()).isEmpty();
-        nothingToDo();
+        assertNoChanges();
     }
 
     @Test
     void a_plan_refuses_to_overwrite_an_unmanaged_swarm_and_suggests_an_import() throws IOException {
-        dockerMachine();
-        write(BARE.replace("engine {}\n", """
+        createDockerMachineSwarm();
+        writeTopology(ENGINE_ONLY.replace("engine {}\n", """
                 engine {}
                   legacy_swarm {
                     role      = "manager"
@@ -273,12 +282,12 @@ class LegacySwarmTest {
         Left plan = skep.type("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
-        assertThat(unwrapped(plan.err())).contains("import { to = legacy_swarm.alpha, id = \"swarm-agent-master\" }");
+        assertThat(unwrap(plan.err())).contains("import { to = legacy_swarm.alpha, id = \"swarm-agent-master\" }");
     }
 
     @Test
     void reports_invalid_configuration_with_its_location() throws IOException {
-        write("""
+        writeTopology("""
                 skep { name = "old" }
                 host "alpha" {
                   driver "simulated" {}
@@ -298,52 +307,55 @@ class LegacySwarmTest {
                   }
                 }
                 """);
-        assertThat(unwrapped(skep.type("validate").err()))
+        assertThat(unwrap(skep.type("validate").err()))
                 .contains("main.hcl line 7", "host.alpha has role = \"agent\" but also agent = false.")
                 .contains("main.hcl line 9", "host.alpha has the invalid flag \"--replication\" in options.")
                 .contains(
                         "main.hcl line 14",
                         "host.bravo is configured to join a legacy swarm, but has no engine block.");
-        write(LEGACY.replace("consul://10.9.9.9:8500/swarm", "117c8d19").replace("binpack", "fill"));
-        assertThat(unwrapped(skep.type("validate").err()))
+        writeTopology(LEGACY.replace("consul://10.9.9.9:8500/swarm", "117c8d19").replace("binpack", "fill"));
+        assertThat(unwrap(skep.type("validate").err()))
                 .contains("main.hcl line 8", "a discovery URL such as")
                 .contains("main.hcl line 18", "binpack");
     }
 
     @Test
-    void warns_of_a_member_without_certificates_and_gives_the_manager_a_peer_certificate()
-            throws IOException {
-        write(LEGACY.replace("    tls       = false\n", ""));
-        assertThat(must("plan")).contains("Engine is not configured for remote access", "legacy_swarm.alpha (main.hcl:14:3)");
+    void warns_of_a_member_without_certificates_and_gives_the_manager_a_peer_certificate() throws IOException {
+        writeTopology(LEGACY.replace("    tls       = false\n", ""));
+        assertThat(runSuccessfully("plan"))
+                .contains("Engine is not configured for remote access", "legacy_swarm.alpha (main.hcl:14:3)");
 
-        write(LEGACY.replace("    tls       = false\n", "")
+        writeTopology(LEGACY.replace("    tls       = false\n", "")
                 .replace("engine {}", "engine {\n    tls { listen = \"0.0.0.0:2376\" }\n  }"));
-        assertThat(must("plan")).doesNotContain("Engine is not configured for remote access").containsOnlyOnce("peer");
-        must("apply", "-auto-approve");
-        assertThat(command("alpha", "swarm-agent-master")).contains("--tlsverify --tlscacert=/etc/docker/ca.pem");
-        nothingToDo();
+        assertThat(runSuccessfully("plan"))
+                .doesNotContain("Engine is not configured for remote access")
+                .containsOnlyOnce("peer");
+        runSuccessfully("apply", "-auto-approve");
+        assertThat(containerCommand("alpha", "swarm-agent-master"))
+                .contains("--tlsverify --tlscacert=/etc/docker/ca.pem");
+        assertNoChanges();
     }
 
     /** Creates a host with the containers that docker-machine leaves on a legacy swarm manager. */
-    private void dockerMachine() throws IOException {
-        write(BARE);
-        must("apply", "-auto-approve");
+    private void createDockerMachineSwarm() throws IOException {
+        writeTopology(ENGINE_ONLY);
+        runSuccessfully("apply", "-auto-approve");
         String address = context.engine("alpha").address();
-        FakeContainers there = containers("alpha");
-        there.runExternally(
+        FakeContainers alphaContainers = containers("alpha");
+        alphaContainers.runExternally(
                 "swarm-agent-master",
-                container("manage --tlsverify --tlscacert=/etc/docker/ca.pem --tlscert=/etc/docker/server.pem"
+                containerSpec("manage --tlsverify --tlscacert=/etc/docker/ca.pem --tlscert=/etc/docker/server.pem"
                         + " --tlskey=/etc/docker/server-key.pem -H tcp://0.0.0.0:3376 --strategy spread --advertise "
                         + address + ":3376"));
-        there.updateExternally("swarm-agent-master", each -> {
+        alphaContainers.updateExternally("swarm-agent-master", each -> {
             ObjectNode host = (ObjectNode) each.path("HostConfig");
             host.putArray("Binds").add("/etc/docker:/etc/docker");
             host.putObject("PortBindings").putArray("3376/tcp").addObject().put("HostPort", "3376");
         });
-        there.runExternally("swarm-agent", container("join --advertise " + address + ":2376"));
+        alphaContainers.runExternally("swarm-agent", containerSpec("join --advertise " + address + ":2376"));
     }
 
-    private static ObjectNode container(String command) {
+    private static ObjectNode containerSpec(String command) {
         ObjectNode body = EngineJson.object().put("Image", "swarm:latest");
         List.of((command + " token://117c8d19ba140d7ba3259aae9012e22f").split(" ", -1))
                 .forEach(body.putArray("Cmd")::add);
@@ -353,7 +365,7 @@ class LegacySwarmTest {
     }
 
     /** Returns the names of the legacy swarm containers on a host. */
-    private List<String> legacy(String host) {
+    private List<String> legacyContainerNames(String host) {
         return containers(host).all().stream()
                 .map(each -> each.path("Name").asString(""))
                 .filter(name -> name.startsWith("/swarm-agent"))
@@ -364,47 +376,47 @@ class LegacySwarmTest {
         return context.engine(host).containers();
     }
 
-    private String command(String host, String name) {
-        JsonNode words = containers(host).findByName(name).orElseThrow().at("/Config/Cmd");
+    private String containerCommand(String host, String name) {
+        JsonNode args = containers(host).findByName(name).orElseThrow().at("/Config/Cmd");
         return String.join(
-                " ", words.valueStream().map(each -> each.asString("")).toList());
+                " ", args.valueStream().map(each -> each.asString("")).toList());
     }
 
     /** Undoes line wrapping by collapsing all whitespace to single spaces. */
-    private static String unwrapped(String text) {
+    private static String unwrap(String text) {
         return text.replaceAll("\\s+", " ");
     }
 
-    private void nothingToDo() {
+    private void assertNoChanges() {
         Left plan = skep.type("plan", "-detailed-exitcode");
         assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
     }
 
-    private void write(String text) throws IOException {
+    private void writeTopology(String text) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), text);
     }
 
-    private String must(String... words) {
-        Left left = skep.type(words);
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        return left.out() + left.err();
+    private String runSuccessfully(String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out() + result.err();
     }
 
     /** Kills the running process when its lifetime ends. */
-    private static final class Mortal implements Fate {
-        private volatile Life life = Life.whole();
+    private static final class ProcessKiller implements Fate {
+        private volatile ProcessLifetime lifetime = ProcessLifetime.unlimited();
 
         @Override
-        public void before(String place, String act) {
+        public void before(String target, String action) {
             // A read has no side effects, so it is not a useful kill point.
-            if (!act.equals("look")) {
-                life.event();
+            if (!action.equals("look")) {
+                lifetime.onEvent();
             }
         }
 
         @Override
-        public void after(String place, String act) {
-            before(place, act);
+        public void after(String target, String action) {
+            before(target, action);
         }
     }
 }

@@ -70,10 +70,10 @@ class LocalVolumeWarningsTest {
             """)
     void a_plan_warns_exactly_when_data_is_at_stake(String placement, String before, String after, String warning)
             throws IOException {
-        String topology = applied(placement, "");
+        String topology = applyTopology(placement, "");
         Files.writeString(directory.resolve("main.hcl"), topology.replace(before, after));
 
-        String plan = succeed("plan");
+        String plan = runSuccessfully("plan");
 
         if (warning == null) {
             assertThat(plan).doesNotContain("books");
@@ -91,45 +91,46 @@ class LocalVolumeWarningsTest {
         assertThat(run("apply", "-auto-approve").exit()).isEqualTo(11);
         Files.writeString(directory.resolve("main.hcl"), topology.replace("27.5", "28.5"));
 
-        assertThat(succeed("plan").contains("Local volume data will be left behind")).isEqualTo(warns);
+        assertThat(runSuccessfully("plan").contains("Local volume data will be left behind"))
+                .isEqualTo(warns);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"drain w-0", "stop -auto-approve w-0", "restart -auto-approve w-0"})
     void a_command_warns_before_it_drains(String command) throws IOException {
-        applied(ON_BOTH_WORKERS, "");
+        applyTopology(ON_BOTH_WORKERS, "");
 
-        assertThat(succeed(command.split(" ", -1))).containsSubsequence("\"books\"", "Drain w-0");
+        assertThat(runSuccessfully(command.split(" ", -1))).containsSubsequence("\"books\"", "Drain w-0");
     }
 
     @Test
     void a_node_without_its_tasks_is_drained_without_a_warning() throws IOException {
-        applied(ON_BOTH_WORKERS, "");
+        applyTopology(ON_BOTH_WORKERS, "");
 
-        assertThat(succeed("drain", "m")).doesNotContain("books");
+        assertThat(runSuccessfully("drain", "m")).doesNotContain("books");
     }
 
     @Test
     void a_volume_on_a_file_server_follows_its_task() throws IOException {
-        String topology = applied(ON_BOTH_WORKERS, "volume { options = { type = \"nfs\" } }");
+        String topology = applyTopology(ON_BOTH_WORKERS, "volume { options = { type = \"nfs\" } }");
         Files.writeString(directory.resolve("main.hcl"), topology.replace("debian-12", "debian-13"));
 
-        assertThat(succeed("plan") + succeed("drain", "w-0")).doesNotContain("books");
+        assertThat(runSuccessfully("plan") + runSuccessfully("drain", "w-0")).doesNotContain("books");
     }
 
     @Test
     void rebalancing_names_the_volume_before_it_moves_tasks() throws IOException {
-        applied(ON_BOTH_WORKERS, "");
-        succeed("drain", "w-0");
-        succeed("activate", "w-0");
+        applyTopology(ON_BOTH_WORKERS, "");
+        runSuccessfully("drain", "w-0");
+        runSuccessfully("activate", "w-0");
 
         assertThat(run("rebalance", "-input=false").out()).contains("\"books\"");
     }
 
-    private String applied(String placement, String mount) throws IOException {
+    private String applyTopology(String placement, String mount) throws IOException {
         String topology = TOPOLOGY.formatted(placement, mount);
         Files.writeString(directory.resolve("main.hcl"), topology);
-        assertThat(succeed("apply", "-auto-approve")).doesNotContain("local volume");
+        assertThat(runSuccessfully("apply", "-auto-approve")).doesNotContain("local volume");
         return topology;
     }
 
@@ -137,7 +138,7 @@ class LocalVolumeWarningsTest {
         return new SimulatedSkep(directory, context, pace).type(arguments);
     }
 
-    private String succeed(String... arguments) {
+    private String runSuccessfully(String... arguments) {
         Left result = run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();

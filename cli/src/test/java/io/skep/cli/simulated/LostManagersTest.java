@@ -45,7 +45,7 @@ class LostManagersTest {
         context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
         skep = new SimulatedSkep(directory, context, pace);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        typed(0, "apply", "-auto-approve");
+        runExpecting(0, "apply", "-auto-approve");
     }
 
     @Test
@@ -53,10 +53,10 @@ class LostManagersTest {
         context.cut("m-1", Duration.ofHours(1));
         context.cut("m-2", Duration.ofHours(1));
 
-        assertThat(typed(1, "status"))
+        assertThat(runExpecting(1, "status"))
                 .contains("lost quorum: only 1 of its 3 managers responds (m[0])", "skep swarm recover");
-        assertThat(typed(1, "plan")).contains("lost quorum", "skep swarm recover");
-        assertThat(typed(1, "apply", "-auto-approve")).contains("lost quorum");
+        assertThat(runExpecting(1, "plan")).contains("lost quorum", "skep swarm recover");
+        assertThat(runExpecting(1, "apply", "-auto-approve")).contains("lost quorum");
     }
 
     @Test
@@ -64,8 +64,12 @@ class LostManagersTest {
         context.vanish("m-1");
         context.vanish("m-2");
 
-        assertThat(typed(8, "plan")).contains("The swarm has lost its quorum", "The hosts of 2 of 3 managers are missing", "skep swarm recover");
-        assertThat(typed(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
+        assertThat(runExpecting(8, "plan"))
+                .contains(
+                        "The swarm has lost its quorum",
+                        "The hosts of 2 of 3 managers are missing",
+                        "skep swarm recover");
+        assertThat(runExpecting(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
         assertThat(context.names()).containsExactly("m-0");
     }
 
@@ -74,9 +78,9 @@ class LostManagersTest {
         context.vanish("m-1");
         context.vanish("m-2");
 
-        assertThat(typed(8, "swarm", "recover", "-auto-approve"))
+        assertThat(runExpecting(8, "swarm", "recover", "-auto-approve"))
                 .contains("its log ends at index 40 of term 2", "will be lost", "swarm recover -disaster");
-        assertThat(typed(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
+        assertThat(runExpecting(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
         assertThat(context.swarms()).noneMatch(swarm -> swarm.holds());
     }
 
@@ -85,20 +89,21 @@ class LostManagersTest {
         context.vanish("m-1");
         context.vanish("m-2");
 
-        assertThat(typed(0, "swarm", "recover", "-disaster", "-auto-approve"))
+        assertThat(runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve"))
                 .contains("The swarm now runs with one manager", " apply");
-        assertThat(typed(0, "swarm", "recover", "-disaster", "-auto-approve")).contains("nothing to recover");
-        typed(0, "apply", "-auto-approve");
+        assertThat(runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve"))
+                .contains("nothing to recover");
+        runExpecting(0, "apply", "-auto-approve");
 
-        assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable", "No drift.");
-        typed(0, "plan", "-detailed-exitcode");
+        assertThat(runExpecting(0, "status")).contains("Managers: 3 of 3 reachable", "No drift.");
+        runExpecting(0, "plan", "-detailed-exitcode");
     }
 
     @Test
     void finishing_an_interrupted_recovery_requires_the_disaster_flag() throws Exception {
         context.vanish("m-1");
         context.vanish("m-2");
-        typed(0, "swarm", "recover", "-disaster", "-auto-approve");
+        runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve");
         FakeSwarm swarm = context.swarms().iterator().next();
         String ghost = swarm.makeByHand("nodes", EngineJson.object().put("Role", "manager"));
         swarm.byHand("nodes", ghost, entry -> {
@@ -106,18 +111,18 @@ class LostManagersTest {
             entry.set("Description", EngineJson.object().put("Hostname", "ghost"));
         });
 
-        assertThat(typed(8, "swarm", "recover"))
+        assertThat(runExpecting(8, "swarm", "recover"))
                 .contains("A recovery was interrupted", "ghost (", "swarm recover -disaster");
         assertThat(swarm.objects("nodes")).hasSize(2);
-        typed(0, "swarm", "recover", "-disaster", "-auto-approve");
+        runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve");
         assertThat(swarm.objects("nodes")).hasSize(1);
     }
 
     @Test
     void a_healthy_swarm_has_nothing_to_recover_and_a_backup_requires_a_passphrase() {
-        assertThat(typed(0, "swarm", "recover")).contains("nothing to recover");
-        assertThat(typed(1, "swarm", "backup")).contains("SKEP_STATE_PASSPHRASE");
-        assertThat(typed(0, "swarm", "backups")).contains("No complete backups found.");
+        assertThat(runExpecting(0, "swarm", "recover")).contains("nothing to recover");
+        assertThat(runExpecting(1, "swarm", "backup")).contains("SKEP_STATE_PASSPHRASE");
+        assertThat(runExpecting(0, "swarm", "backups")).contains("No complete backups found.");
     }
 
     @Test
@@ -125,26 +130,28 @@ class LostManagersTest {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace("data_path_port = 7777", "data_path_port = 7777\n autolock = true"));
-        typed(0, "apply", "-auto-approve");
+        runExpecting(0, "apply", "-auto-approve");
         String key = context.swarms().iterator().next().unlockKey();
-        assertThat(typed(0, "swarm", "unlock")).contains("No manager is locked.");
+        assertThat(runExpecting(0, "swarm", "unlock")).contains("No manager is locked.");
         for (String host : List.of("m-0", "m-1", "m-2")) {
             context.reboot(host, Duration.ofSeconds(1));
         }
         pace.pause(Duration.ofSeconds(30));
 
-        assertThat(typed(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", "skep swarm unlock");
-        assertThat(typed(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
+        assertThat(runExpecting(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", "skep swarm unlock");
+        assertThat(runExpecting(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-wrong"));
-        assertThat(typed(1, "swarm", "unlock")).contains("rejected the unlock key").doesNotContain("SWMKEY");
+        assertThat(runExpecting(1, "swarm", "unlock"))
+                .contains("rejected the unlock key")
+                .doesNotContain("SWMKEY");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", key));
-        assertThat(typed(0, "swarm", "unlock")).contains("is unlocked.").doesNotContain("SWMKEY");
-        typed(0, "plan", "-detailed-exitcode");
+        assertThat(runExpecting(0, "swarm", "unlock")).contains("is unlocked.").doesNotContain("SWMKEY");
+        runExpecting(0, "plan", "-detailed-exitcode");
     }
 
-    private String typed(int exit, String... words) {
-        Left left = skep.type(words);
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(exit);
-        return left.out() + left.err();
+    private String runExpecting(int exitCode, String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return result.out() + result.err();
     }
 }

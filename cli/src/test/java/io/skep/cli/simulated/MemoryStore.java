@@ -25,25 +25,25 @@ public final class MemoryStore implements StateStore {
 
     private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument("state", List.of(), "");
 
-    private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final StoredJson form;
-    private final List<String> everything = new ArrayList<>();
+    private final StoredJson json;
+    private final List<String> writtenTexts = new ArrayList<>();
     private byte[] snapshot = {};
     private final List<String> journal = new ArrayList<>();
     private long journalSerial;
-    private Optional<State> read = Optional.empty();
-    private Life life = Life.whole();
+    private Optional<State> cachedState = Optional.empty();
+    private ProcessLifetime life = ProcessLifetime.unlimited();
     private boolean locked;
     private boolean exclusive = true;
 
-    public MemoryStore(StoredJson form) {
-        this.form = form;
+    public MemoryStore(StoredJson json) {
+        this.json = json;
     }
 
     /** Attaches a new simulated process to the store, and releases the lock that a killed process may have left. */
-    public void enter(Life now) {
-        life = now;
+    public void attach(ProcessLifetime process) {
+        life = process;
         locked = false;
     }
 
@@ -52,42 +52,42 @@ public final class MemoryStore implements StateStore {
         exclusive = false;
     }
 
-    public boolean locked() {
+    public boolean isLocked() {
         return locked;
     }
 
     /** Returns every text that was ever written, so that tests can search it for secrets. */
-    public List<String> everything() {
-        return everything;
+    public List<String> writtenTexts() {
+        return writtenTexts;
     }
 
     /** Returns the journal entries written since the last snapshot. */
     List<JournalEntry> entries() {
         return journal.stream()
-                .map(text -> form.read(form.parse(text), JournalEntry.class))
+                .map(text -> json.read(json.parse(text), JournalEntry.class))
                 .toList();
     }
 
     /** Returns the state. The result is cached until the next write. */
     @Override
     public Optional<State> load() {
-        if (read.isEmpty() && snapshot.length > 0) {
-            State base = DOCUMENT.read(snapshot, "memory", State.class, form);
-            StateBuilder ledger = new StateBuilder(base);
+        if (cachedState.isEmpty() && snapshot.length > 0) {
+            State base = DOCUMENT.read(snapshot, "memory", State.class, json);
+            StateBuilder builder = new StateBuilder(base);
             if (journalSerial > base.serial()) {
-                entries().forEach(entry -> ledger.apply(journalSerial, entry));
+                entries().forEach(entry -> builder.apply(journalSerial, entry));
             }
-            read = Optional.of(ledger.build());
+            cachedState = Optional.of(builder.build());
         }
-        return read;
+        return cachedState;
     }
 
     private void write(State state) {
-        life.write();
-        read = Optional.empty();
-        snapshot = DOCUMENT.write(state, form);
-        everything.add(new String(snapshot, StandardCharsets.UTF_8));
-        life.write();
+        life.onStateWrite();
+        cachedState = Optional.empty();
+        snapshot = DOCUMENT.write(state, json);
+        writtenTexts.add(new String(snapshot, StandardCharsets.UTF_8));
+        life.onStateWrite();
     }
 
     @Override
@@ -102,11 +102,11 @@ public final class MemoryStore implements StateStore {
         if (!journal.isEmpty()) {
             write(state);
             journal.clear();
-            read = Optional.empty();
+            cachedState = Optional.empty();
         }
-        Pages opened = new Pages(state.serial() + 1);
-        opened.append(List.of(new JournalEntry.Opened(state.lineage(), topology, "apply", plan, 1, BEGINNING)));
-        return opened;
+        MemoryJournal newJournal = new MemoryJournal(state.serial() + 1);
+        newJournal.append(List.of(new JournalEntry.Opened(state.lineage(), topology, "apply", plan, 1, START_TIME)));
+        return newJournal;
     }
 
     @Override
@@ -115,23 +115,23 @@ public final class MemoryStore implements StateStore {
     }
 
     @Override
-    public StateLock lock(String operation, Duration patience) {
-        life.write();
+    public StateLock lock(String operation, Duration timeout) {
+        life.onStateWrite();
         if (locked && exclusive) {
             throw new StateLockedException("locked");
         }
         locked = true;
         return () -> {
-            if (!life.over()) {
+            if (!life.hasEnded()) {
                 locked = false;
             }
         };
     }
 
-    private final class Pages implements Journal {
+    private final class MemoryJournal implements Journal {
         private final long serial;
 
-        Pages(long serial) {
+        MemoryJournal(long serial) {
             this.serial = serial;
         }
 
@@ -142,15 +142,15 @@ public final class MemoryStore implements StateStore {
 
         @Override
         public synchronized void append(List<JournalEntry> entries) {
-            life.write();
+            life.onStateWrite();
             journalSerial = serial;
-            read = Optional.empty();
+            cachedState = Optional.empty();
             for (JournalEntry entry : entries) {
-                String text = form.toJson(entry);
+                String text = json.toJson(entry);
                 journal.add(text);
-                everything.add(text);
+                writtenTexts.add(text);
             }
-            life.write();
+            life.onStateWrite();
         }
 
         @Override

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests changes to networks that services are attached to. */
 class NetworksTest {
 
-    private static final String SHOP = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             host "m" {
               driver "simulated" {}
@@ -46,32 +46,32 @@ class NetworksTest {
     @TempDir
     private Path directory;
 
-    private SimulatedSkep here = new SimulatedSkep(Path.of(""), new FakePace());
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void directory() {
-        here = new SimulatedSkep(directory, new FakePace());
+    void setUp() {
+        skep = new SimulatedSkep(directory, new FakePace());
     }
 
-    private void network(String settings) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), SHOP.replace("SETTINGS", settings));
+    private void writeTopology(String settings) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
     }
 
-    private Left applied(String settings) throws IOException {
-        network(settings);
-        Left left = here.type("apply", "-auto-approve");
-        assertThat(left.err()).isEmpty();
-        assertThat(left.exit()).isZero();
-        assertThat(here.type("plan").out()).contains("No changes.");
-        return left;
+    private Left applyWithSettings(String settings) throws IOException {
+        writeTopology(settings);
+        Left result = skep.type("apply", "-auto-approve");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.exit()).isZero();
+        assertThat(skep.type("plan").out()).contains("No changes.");
+        return result;
     }
 
     @Test
     void replaces_a_network_that_is_missing_from_the_state() throws IOException {
-        applied("");
-        assertThat(here.type("state", "rm", "network.front").exit()).isZero();
+        applyWithSettings("");
+        assertThat(skep.type("state", "rm", "network.front").exit()).isZero();
 
-        assertThat(applied("mtu = 1400").out()).contains("Remove network front (deposed)");
+        assertThat(applyWithSettings("mtu = 1400").out()).contains("Remove network front (deposed)");
     }
 
     @ParameterizedTest
@@ -89,39 +89,40 @@ class NetworksTest {
                 "ipv6 = true\n pool {\n subnet = \"fd00:9::/64\"\n }"
             })
     void sets_and_removes_a_setting_without_removing_services(String setting) throws IOException {
-        applied("");
+        applyWithSettings("");
 
-        network(setting);
-        assertThat(here.type("plan").out())
+        writeTopology(setting);
+        assertThat(skep.type("plan").out())
                 .contains("network.front must be replaced")
                 .contains("service.db will be updated in place", "service.web will be updated in place")
                 .contains("Plan: 1 to add, 2 to change, 1 to destroy.");
-        assertThat(applied(setting).out()).doesNotContain("Remove service");
-        assertThat(applied("").out()).doesNotContain("Remove service");
-        assertThat(here.type("destroy", "-auto-approve").err()).isEmpty();
+        assertThat(applyWithSettings(setting).out()).doesNotContain("Remove service");
+        assertThat(applyWithSettings("").out()).doesNotContain("Remove service");
+        assertThat(skep.type("destroy", "-auto-approve").err()).isEmpty();
     }
 
     @Test
     void recreates_services_and_warns_when_both_networks_would_use_the_same_subnet() throws IOException {
-        applied("subnet = \"10.9.0.0/24\"");
+        applyWithSettings("subnet = \"10.9.0.0/24\"");
 
-        network("subnet = \"10.9.0.0/24\"\n  attachable = true");
-        assertThat(here.type("plan").out())
+        writeTopology("subnet = \"10.9.0.0/24\"\n  attachable = true");
+        assertThat(skep.type("plan").out())
                 .contains("service.web must be replaced")
                 .containsIgnoringWhitespaces("both networks would use the")
                 .containsIgnoringWhitespaces("These services stop in the meantime: service.db, service.web.");
-        assertThat(applied("subnet = \"10.9.0.0/24\"\n  attachable = true").out())
+        assertThat(applyWithSettings("subnet = \"10.9.0.0/24\"\n  attachable = true")
+                        .out())
                 .contains("Remove service web");
     }
 
     @Test
     void refuses_a_subnet_that_is_too_small_and_reports_its_location() throws IOException {
-        network("subnet = \"10.9.0.0/29\"");
+        writeTopology("subnet = \"10.9.0.0/29\"");
 
-        Left left = here.type("plan");
+        Left result = skep.type("plan");
 
-        assertThat(left.exit()).isEqualTo(8);
-        assertThat(left.err())
+        assertThat(result.exit()).isEqualTo(8);
+        assertThat(result.err())
                 .contains("Subnet too small", "network.front (main.hcl:7:1) needs 8 addresses")
                 .contains("Use a subnet of /28 or larger");
     }
@@ -129,9 +130,9 @@ class NetworksTest {
     @Test
     void maintains_a_config_network_on_each_node_for_the_networks_that_use_it() throws Exception {
         FakePace pace = new FakePace();
-        SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        here = new SimulatedSkep(directory, context, pace);
-        String lan = """
+        SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, pace);
+        String topology = """
                 skep { name = "shop" }
                 host "m" {
                   driver "simulated" {}
@@ -157,33 +158,34 @@ class NetworksTest {
                   networks      = [network.front]
                 }
                 """;
-        settle(lan);
+        applyAndVerify(topology);
 
-        new EngineApi("w", context.engine("w")).delete(ApiPath.to("/networks", "local-lan"));
-        assertThat(here.type("plan").out()).contains("config_network.lan", "hosts");
-        settle(lan);
-        assertThat(networkOf(context, "w")).isPresent();
+        new EngineApi("w", simulation.engine("w")).delete(ApiPath.to("/networks", "local-lan"));
+        assertThat(skep.type("plan").out()).contains("config_network.lan", "hosts");
+        applyAndVerify(topology);
+        assertThat(findLocalNetwork(simulation, "w")).isPresent();
 
-        Left moved = settle(lan.replace("192.168.7.0/24", "192.168.8.0/24"));
-        assertThat(moved.out()).contains("config_network.lan", "network.front");
-        assertThat(networkOf(context, "m").orElseThrow().toString()).contains("192.168.8.0/24");
+        Left subnetChange = applyAndVerify(topology.replace("192.168.7.0/24", "192.168.8.0/24"));
+        assertThat(subnetChange.out()).contains("config_network.lan", "network.front");
+        assertThat(findLocalNetwork(simulation, "m").orElseThrow().toString()).contains("192.168.8.0/24");
 
-        settle(lan.replace("subnet  =", "hosts   = [host.m]\nsubnet  =").replace("192.168.7.0/24", "192.168.8.0/24"));
-        assertThat(networkOf(context, "w")).isEmpty();
-        assertThat(here.type("destroy", "-auto-approve").exit()).isZero();
+        applyAndVerify(topology.replace("subnet  =", "hosts   = [host.m]\nsubnet  =")
+                .replace("192.168.7.0/24", "192.168.8.0/24"));
+        assertThat(findLocalNetwork(simulation, "w")).isEmpty();
+        assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
     }
 
-    private Left settle(String topology) throws IOException {
+    private Left applyAndVerify(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
-        Left left = here.type("apply", "-auto-approve");
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        Left plan = here.type("plan", "-detailed-exitcode");
+        Left result = skep.type("apply", "-auto-approve");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        Left plan = skep.type("plan", "-detailed-exitcode");
         assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
-        return left;
+        return result;
     }
 
-    private static Optional<ObjectNode> networkOf(SimulatedWorld context, String host) throws Exception {
-        return new EngineApi(host, context.engine(host))
+    private static Optional<ObjectNode> findLocalNetwork(SimulatedWorld simulation, String host) throws Exception {
+        return new EngineApi(host, simulation.engine(host))
                 .find(ApiPath.to("/networks", "lan").with("scope", "local"));
     }
 }

@@ -41,7 +41,7 @@ class NoProxyTest {
 
     @Test
     void warns_about_public_manager_addresses_and_suggests_a_no_proxy_list() throws IOException {
-        assertThat(validated("https = \"http://proxy:3128\""))
+        assertThat(validate("https = \"http://proxy:3128\""))
                 .contains(
                         "engine.worker (main.hcl:",
                         "\"192.168.0.0/16\", \"198.18.0.0/24\", \"198.51.100.2\", \"203.0.113.1\"]");
@@ -49,14 +49,14 @@ class NoProxyTest {
 
     @Test
     void does_not_warn_with_an_explicit_no_proxy_list_or_without_a_proxy() throws IOException {
-        assertThat(validated("http = \"http://proxy:3128\"  no_proxy = []")).doesNotContain("proxy");
-        assertThat(validated("")).doesNotContain("proxy");
+        assertThat(validate("http = \"http://proxy:3128\"  no_proxy = []")).doesNotContain("proxy");
+        assertThat(validate("")).doesNotContain("proxy");
     }
 
-    private String validated(String proxy) throws IOException {
+    private String validate(String proxy) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("PROXY", proxy));
-        Left left = new SimulatedSkep(directory, new FakePace()).type("validate");
-        assertThat(left.exit()).as(left.err()).isZero();
-        return (left.out() + left.err()).replaceAll("[\\s│]+", " ");
+        Left result = new SimulatedSkep(directory, new FakePace()).type("validate");
+        assertThat(result.exit()).as(result.err()).isZero();
+        return (result.out() + result.err()).replaceAll("[\\s│]+", " ");
     }
 }

@@ -21,19 +21,22 @@ public final class OperatorCommands {
      * Returns the plan for an operator command, such as {@code drain delta}, {@code activate delta} or {@code
      * rebalance}.
      */
-    public static Plan plan(OperationContext setting, Operation operation) throws InterruptedException, RemoteException {
-        State state = setting.store().load().orElseThrow();
-        ReadContext context = HostAccess.of(setting, state).readContext();
-        List<Address> hosts = operation.what().isEmpty() ? List.of() : List.of(Address.of("host", operation.what()));
+    public static Plan plan(OperationContext operationContext, Operation operation)
+            throws InterruptedException, RemoteException {
+        State state = operationContext.store().load().orElseThrow();
+        ReadContext context = HostAccess.of(operationContext, state).readContext();
+        List<Address> hosts =
+                operation.argument().isEmpty() ? List.of() : List.of(Address.of("host", operation.argument()));
         List<Step> steps = switch (operation.verb()) {
             case "drain" -> {
-                DrainOperations draining = DrainOperations.of(context, hosts);
-                if (!draining.refusals().isEmpty()) {
+                DrainOperations drainOperations = DrainOperations.of(context, hosts);
+                if (!drainOperations.refusals().isEmpty()) {
                     yield List.of();
                 }
-                yield DrainOperations.drainSteps(draining.nodesToChange("drain", context), "start-first", false);
+                yield DrainOperations.drainSteps(drainOperations.nodesToChange("drain", context), "start-first", false);
             }
-            case "activate" -> DrainOperations.activateSteps(DrainOperations.of(context, hosts).nodesToChange("active", context));
+            case "activate" ->
+                DrainOperations.activateSteps(DrainOperations.of(context, hosts).nodesToChange("active", context));
             default -> RebalanceOperation.of(context, state, List.of()).steps(state);
         };
         return OperationPlan.of(state, steps);

@@ -39,27 +39,28 @@ class OrphansTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
     void create_two_hosts() throws IOException {
-        context.close();
+        simulation.close();
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, pace);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 
     @AfterEach
     void close() {
-        context.close();
+        simulation.close();
     }
 
     @Test
     void does_not_list_hosts_that_are_in_the_state() {
-        assertThat(skep.type("orphans").out()).contains("No orphans. Every host found with the topology tag \"shop\" is in the state.");
+        assertThat(skep.type("orphans").out())
+                .contains("No orphans. Every host found with the topology tag \"shop\" is in the state.");
         assertThat(skep.type("orphans", "-json").out()).contains("\"orphans\":[]");
     }
 
@@ -67,10 +68,10 @@ class OrphansTest {
     void lists_the_hosts_of_a_lost_state_and_destroys_them_on_request() throws IOException {
         String lineage = loseState();
 
-        Left shown = skep.type("orphans");
-        assertThat(shown.exit()).as(shown.err()).isZero();
+        Left listing = skep.type("orphans");
+        assertThat(listing.exit()).as(listing.err()).isZero();
         // The hosts were created concurrently, so either can have the first ID.
-        assertThat(shown.out().lines())
+        assertThat(listing.out().lines())
                 .anyMatch(line -> line.matches("host.web\\[\"delta\"\\] +delta +simulated +simulated-[12] +" + lineage))
                 .anyMatch(line -> line.matches("host.web\\[\"echo\"\\] +echo +simulated +simulated-[12] +" + lineage))
                 .anyMatch(line -> line.endsWith(" orphans -destroy=" + lineage));
@@ -79,12 +80,12 @@ class OrphansTest {
         assertThat(unapproved.exit()).isEqualTo(1);
         assertThat(unapproved.out()).contains("2 to destroy");
         assertThat(unapproved.err()).contains("-destroy=" + lineage + " -auto-approve");
-        assertThat(context.machines().all()).hasSize(2);
+        assertThat(simulation.machines().all()).hasSize(2);
 
         Left destroyed = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.exit()).as(destroyed.err()).isZero();
         assertThat(destroyed.out()).contains("Destroyed 2 hosts.");
-        assertThat(context.machines().all()).isEmpty();
+        assertThat(simulation.machines().all()).isEmpty();
         assertThat(skep.type("orphans", "-destroy=" + lineage).out()).contains("Nothing to do.");
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
@@ -96,7 +97,7 @@ class OrphansTest {
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
 
         assertThat(skep.type("orphans", "-json").out()).contains("\"lineage\":\"" + lineage + "\"");
-        assertThat(context.machines().all()).hasSize(2);
+        assertThat(simulation.machines().all()).hasSize(2);
     }
 
     @Test
@@ -105,7 +106,7 @@ class OrphansTest {
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("That lineage belongs to the current state", " destroy`.\n");
-        assertThat(context.machines().all()).hasSize(2);
+        assertThat(simulation.machines().all()).hasSize(2);
     }
 
     @Test
@@ -128,9 +129,10 @@ class OrphansTest {
                 .contains(
                         "The state with lineage " + lineage + " is not lost: it belongs to workspace \"default\"",
                         "SKEP_WORKSPACE=default");
-        assertThat(skep.type("recover", "-auto-approve").err()).contains("is not lost: it belongs to workspace \"default\"");
+        assertThat(skep.type("recover", "-auto-approve").err())
+                .contains("is not lost: it belongs to workspace \"default\"");
         assertThat(skep.type("state", "list").out()).isEmpty();
-        assertThat(context.machines().all()).hasSize(2);
+        assertThat(simulation.machines().all()).hasSize(2);
     }
 
     @Test
@@ -147,25 +149,27 @@ class OrphansTest {
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("these hosts may belong to it");
-        assertThat(context.machines().all()).hasSize(2);
+        assertThat(simulation.machines().all()).hasSize(2);
     }
 
     @Test
     void destroys_nothing_while_the_state_of_another_workspace_is_unreadable() throws IOException {
         String lineage = loseState();
-        Path kept = Files.createDirectories(directory.resolve(".skep/workspaces/staging/state"));
-        Files.writeString(kept.resolve("state-1.json"), "no state");
+        Path stateDirectory = Files.createDirectories(directory.resolve(".skep/workspaces/staging/state"));
+        Files.writeString(stateDirectory.resolve("state-1.json"), "no state");
 
         assertThat(skep.type("orphans").out())
-                .contains("Hosts of workspace \"staging\" may be listed as orphans because its state cannot be read", lineage);
+                .contains(
+                        "Hosts of workspace \"staging\" may be listed as orphans because its state cannot be read",
+                        lineage);
         Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("SKEP_WORKSPACE=staging");
-        assertThat(context.machines().all()).hasSize(2);
+        assertThat(simulation.machines().all()).hasSize(2);
     }
 
     /** A driver for a cloud that has no hosts. For the topology "half", it reports that one region does not respond. */
-    private record HalfSilent() implements Driver {
+    private record PartlyUnreachableDriver() implements Driver {
 
         @Override
         public String name() {
@@ -201,7 +205,7 @@ class OrphansTest {
 
     @Test
     void reports_an_unreachable_region_and_still_finds_the_other_hosts() throws IOException {
-        Drivers.register(new HalfSilent());
+        Drivers.register(new PartlyUnreachableDriver());
         loseState();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"half\""));
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
@@ -219,8 +223,8 @@ class OrphansTest {
     private String loseState() throws IOException {
         String lineage = lineage();
         try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
-            List<Path> deepest = files.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepest) {
+            List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
+            for (Path file : deepestFirst) {
                 Files.delete(file);
             }
         }
@@ -228,6 +232,6 @@ class OrphansTest {
     }
 
     private String lineage() {
-        return context.machines().all().iterator().next().tag().owner().lineage();
+        return simulation.machines().all().iterator().next().tag().owner().lineage();
     }
 }

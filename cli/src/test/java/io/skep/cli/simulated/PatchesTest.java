@@ -24,7 +24,7 @@ class PatchesTest {
             }
             """;
 
-    private static final String ONE = """
+    private static final String SINGLE_HOST = """
             host "alpha" {
               driver "simulated" {}
               SETTINGS
@@ -36,27 +36,27 @@ class PatchesTest {
 
     @Test
     void applies_a_new_patch_level_once_and_one_host_at_a_time() throws IOException {
-        applied(FLEET, "");
+        applyAndVerify(FLEET, "");
 
-        String said = applied(FLEET, "patch_level = \"2026-12\"  reboot = \"always\"");
+        String output = applyAndVerify(FLEET, "patch_level = \"2026-12\"  reboot = \"always\"");
 
-        assertThat(said)
+        assertThat(output)
                 .containsSubsequence(Stream.of("bravo", "charlie", "alpha")
                         .flatMap(host -> Stream.of(
                                 "Drain " + host,
                                 "rebooting " + host,
                                 "Check " + host + " after its engine restart: done"))
                         .toList());
-        assertThat(applied(FLEET, "patch_level = \"2026-12\"")).doesNotContain("Drain", "Upgrade the system");
-        assertThat(applied(FLEET, "patch_level = \"2027-01\""))
+        assertThat(applyAndVerify(FLEET, "patch_level = \"2026-12\"")).doesNotContain("Drain", "Upgrade the system");
+        assertThat(applyAndVerify(FLEET, "patch_level = \"2027-01\""))
                 .contains("Upgrade the system")
                 .doesNotContain("rebooting");
-        assertThat(applied(FLEET, "on_destroy = \"uninstall\"")).doesNotContain("Drain", "Upgrade the system");
+        assertThat(applyAndVerify(FLEET, "on_destroy = \"uninstall\"")).doesNotContain("Drain", "Upgrade the system");
     }
 
     @Test
     void defers_patching_a_swarm_member_whose_engine_is_not_in_the_state() throws IOException {
-        applied(FLEET, "");
+        applyAndVerify(FLEET, "");
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         assertThat(skep.type("state", "rm", "engine.node[\"alpha\"]").exit()).isZero();
         String settings = "patch_level = \"1\"  reboot = \"always\"";
@@ -65,26 +65,27 @@ class PatchesTest {
         assertThat(skep.type("apply", "-auto-approve").out())
                 .contains("alpha is already in a swarm")
                 .doesNotContain("rebooting alpha");
-        assertThat(applied(FLEET, settings)).containsSubsequence("Drain alpha", "rebooting alpha");
+        assertThat(applyAndVerify(FLEET, settings)).containsSubsequence("Drain alpha", "rebooting alpha");
     }
 
     @Test
     void uninstalls_an_engine_according_to_the_last_applied_on_destroy() throws IOException {
-        applied(ONE, "engine { on_destroy = \"uninstall\" }");
-        applied(ONE, "engine {}");
-        assertThat(applied(ONE, "")).doesNotContain("Uninstall");
+        applyAndVerify(SINGLE_HOST, "engine { on_destroy = \"uninstall\" }");
+        applyAndVerify(SINGLE_HOST, "engine {}");
+        assertThat(applyAndVerify(SINGLE_HOST, "")).doesNotContain("Uninstall");
 
-        applied(ONE, "engine {}");
-        applied(ONE, "engine { on_destroy = \"uninstall\" }");
-        assertThat(applied(ONE, "")).contains("Uninstall Docker Engine on alpha: done", "remain in /var/lib/docker");
+        applyAndVerify(SINGLE_HOST, "engine {}");
+        applyAndVerify(SINGLE_HOST, "engine { on_destroy = \"uninstall\" }");
+        assertThat(applyAndVerify(SINGLE_HOST, ""))
+                .contains("Uninstall Docker Engine on alpha: done", "remain in /var/lib/docker");
     }
 
-    private String applied(String topology, String settings) throws IOException {
+    private String applyAndVerify(String topology, String settings) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology.replace("SETTINGS", settings));
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        Left applied = skep.type("apply", "-auto-approve");
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        Left result = skep.type("apply", "-auto-approve");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(skep.type("plan").out()).contains("No changes.");
-        return applied.out();
+        return result.out();
     }
 }

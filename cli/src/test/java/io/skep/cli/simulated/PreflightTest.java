@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the preflight checks that {@code apply} runs before its first step, on the simulated fleet. */
 class PreflightTest {
 
-    private static final String BARE = """
+    private static final String BARE_HOST = """
             host "b" {
               driver "simulated" {}
             }
@@ -32,113 +32,114 @@ class PreflightTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void create_a_manager_and_a_bare_host() throws IOException {
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
-        write(BARE, "");
-        assertThat(skep.type("apply", "-auto-approve").out()).doesNotContain("Running preflight checks", "Testing ports");
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, pace);
+        writeTopology(BARE_HOST, "");
+        assertThat(skep.type("apply", "-auto-approve").out())
+                .doesNotContain("Running preflight checks", "Testing ports");
     }
 
     @Test
     void refuses_a_blocked_port_with_the_doctor_message_before_any_change() throws IOException {
-        context.block("b");
-        write(WORKER, "");
+        simulation.block("b");
+        writeTopology(WORKER, "");
 
-        Left left = skep.type("apply", "-auto-approve");
+        Left result = skep.type("apply", "-auto-approve");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.out())
                 .contains("Running preflight checks on b")
                 .contains("Testing ports between 2 hosts: 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
-        assertThat(left.err())
+        assertThat(result.err())
                 .contains("Error: b: 7946/udp is unreachable from a")
                 .containsIgnoringWhitespaces("iptables -L INPUT")
                 .contains("Error: b: 4789/udp is unreachable from a")
                 .doesNotContain("a: 7946")
                 .contains("with the 3 errors above. Nothing was changed.", "-skip-preflight");
-        assertThat(context.engineRuns("b")).isFalse();
+        assertThat(simulation.engineRuns("b")).isFalse();
         assertThat(skep.type("plan").out()).contains("node.b", "engine.b");
     }
 
     @Test
     void refuses_a_clock_that_is_hours_behind_and_would_fail_the_join() throws IOException {
-        context.skew("b", Duration.ofHours(-2));
-        write(WORKER, "");
+        simulation.skew("b", Duration.ofHours(-2));
+        writeTopology(WORKER, "");
 
         Left refused = skep.type("apply", "-auto-approve");
-        Left tried = skep.type("apply", "-auto-approve", "-skip-preflight");
-        context.mend();
+        Left unchecked = skep.type("apply", "-auto-approve", "-skip-preflight");
+        simulation.mend();
 
         assertThat(refused.exit()).isEqualTo(8);
         assertThat(refused.err()).contains("b: the clock is 7200 s behind");
-        assertThat(tried.exit()).isEqualTo(6);
-        assertThat(tried.out() + tried.err()).contains("not yet valid");
+        assertThat(unchecked.exit()).isEqualTo(6);
+        assertThat(unchecked.out() + unchecked.err()).contains("not yet valid");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
     }
 
     @Test
     void warns_about_a_clock_that_is_minutes_ahead() throws IOException {
-        context.skew("b", Duration.ofMinutes(10));
-        write(WORKER, "");
+        simulation.skew("b", Duration.ofMinutes(10));
+        writeTopology(WORKER, "");
 
-        Left left = skep.type("apply", "-auto-approve");
+        Left result = skep.type("apply", "-auto-approve");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("b: the clock is 600 s ahead");
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).contains("b: the clock is 600 s ahead");
     }
 
     @Test
     void skip_preflight_bypasses_the_checks() throws IOException {
-        context.block("b");
-        write(WORKER, "");
+        simulation.block("b");
+        writeTopology(WORKER, "");
 
-        Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
+        Left result = skep.type("apply", "-auto-approve", "-skip-preflight");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out()).doesNotContain("Running preflight checks");
-        assertThat(context.engineRuns("b")).isTrue();
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out()).doesNotContain("Running preflight checks");
+        assertThat(simulation.engineRuns("b")).isTrue();
     }
 
     @Test
     void refuses_a_saved_plan_on_a_full_disk_and_reports_it_as_json() throws IOException {
-        write(WORKER, "");
+        writeTopology(WORKER, "");
         skep.type("plan", "-out=saved");
-        context.fillDisk("b", true);
+        simulation.fillDisk("b", true);
 
-        Left left = skep.type("apply", "-json", "saved");
+        Left result = skep.type("apply", "-json", "saved");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
+        assertThat(result.out())
                 .contains("\"@message\":\"Running preflight checks on b\"")
-                .contains(
-                        "\"severity\":\"error\"," + "\"summary\":\"b: only 1 MB of disk space is free in the engine's data root\"");
-        context.fillDisk("b", false);
-        Left again = skep.type("apply", "saved");
-        assertThat(again.exit()).as(again.out() + again.err()).isZero();
-        assertThat(again.out()).contains("Running preflight checks on b");
+                .contains("\"severity\":\"error\","
+                        + "\"summary\":\"b: only 1 MB of disk space is free in the engine's data root\"");
+        simulation.fillDisk("b", false);
+        Left retry = skep.type("apply", "saved");
+        assertThat(retry.exit()).as(retry.out() + retry.err()).isZero();
+        assertThat(retry.out()).contains("Running preflight checks on b");
     }
 
     @Test
     void skips_host_checks_for_a_plan_that_adds_no_engine_or_node() throws IOException {
-        write(WORKER, "service \"web\" {\n  image = \"web:1\"\n}\n");
+        writeTopology(WORKER, "service \"web\" {\n  image = \"web:1\"\n}\n");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        context.fillDisk("b", true);
-        context.block("b");
-        write(WORKER, "service \"web\" {\n  image = \"web:1\"\n  replicas = 2\n}\n");
+        simulation.fillDisk("b", true);
+        simulation.block("b");
+        writeTopology(WORKER, "service \"web\" {\n  image = \"web:1\"\n  replicas = 2\n}\n");
 
-        Left left = skep.type("apply", "-auto-approve");
+        Left result = skep.type("apply", "-auto-approve");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out()).doesNotContain("Running preflight checks");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out()).doesNotContain("Running preflight checks");
         assertThat(skep.type("destroy", "-auto-approve").out()).doesNotContain("Running preflight checks");
     }
 
-    private void write(String host, String more) throws IOException {
+    private void writeTopology(String host, String extraBlocks) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "a" {
@@ -146,6 +147,6 @@ class PreflightTest {
                   engine {}
                   swarm { role = "manager" }
                 }
-                """ + host + more);
+                """ + host + extraBlocks);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Runs random topologies, operations, faults and kills, with one seed per run.
  *
  * <p>{@code -Dskep.runs=N} sets the number of base runs. The default is 300, or 1,000,000 with {@code ./dev soak}. The
- * {@link Crowded} and {@link Stormy} series each add one twentieth of that number. {@code -Dskep.seed=S} sets the first
+ * {@link CrowdedScenarios} and {@link StormyScenarios} series each add one twentieth of that number. {@code -Dskep.seed=S} sets the first
  * seed.
  *
  * <p>A scenario that violates an invariant is shrunk and written to {@code target/scenarios}. To keep it as a
@@ -34,101 +34,102 @@ import org.junit.jupiter.api.Test;
 class RandomRunsTest {
 
     private static final long RUNS = Long.getLong("skep.runs", Boolean.getBoolean("skep.soak") ? 1_000_000 : 300);
-    private static final long FIRST = Long.getLong("skep.seed", 1);
-    private static final int ENOUGH = 3;
-    private static final long TOLD = 10_000;
+    private static final long FIRST_SEED = Long.getLong("skep.seed", 1);
+    private static final int MAX_FAILURES = 3;
+    private static final long PROGRESS_INTERVAL = 10_000;
     /** A run normally takes a fraction of a second. A run that hangs is reported with its seed and stack trace. */
-    private static final Duration HUNG = Duration.ofMinutes(5);
+    private static final Duration RUN_TIMEOUT = Duration.ofMinutes(5);
 
-    private final Queue<String> broken = new ConcurrentLinkedQueue<>();
-    private final AtomicLong next = new AtomicLong(FIRST);
-    private final AtomicLong done = new AtomicLong();
-    private final long start = System.nanoTime();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final AtomicLong nextSeed = new AtomicLong(FIRST_SEED);
+    private final AtomicLong completedRuns = new AtomicLong();
+    private final long startNanos = System.nanoTime();
 
     @Test
     void invariants_hold_in_random_runs() throws Exception {
-        play(new Series("random", Scenario::random, RUNS));
+        runSeries(new Series("random", Scenario::random, RUNS));
     }
 
     @Test
     void invariants_hold_with_many_changes_in_one_apply() throws Exception {
-        play(new Series("crowded", Crowded::scenario, Math.ceilDiv(RUNS, 20)));
+        runSeries(new Series("crowded", CrowdedScenarios::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
     @Test
     void invariants_hold_under_disruptions_and_a_concurrent_apply() throws Exception {
-        play(new Series("stormy", Stormy::scenario, Math.ceilDiv(RUNS, 20)));
+        runSeries(new Series("stormy", StormyScenarios::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
     @Test
     void invariants_hold_while_nodes_are_replaced() throws Exception {
-        play(new Series("replacing", Replacements::scenario, Math.ceilDiv(RUNS, 10)));
+        runSeries(new Series("replacing", ReplacementScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }
 
     @Test
     void invariants_hold_when_the_topology_is_impossible_to_apply() throws Exception {
-        play(new Series("mistaken", Mistakes::scenario, Math.ceilDiv(RUNS, 15)));
+        runSeries(new Series("mistaken", MisconfigurationScenarios::scenario, Math.ceilDiv(RUNS, 15)));
     }
 
     private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}
 
-    private void play(Series series) throws Exception {
+    private void runSeries(Series series) throws Exception {
         List<Callable<Void>> workers = new ArrayList<>();
         for (int worker = 0; worker < Runtime.getRuntime().availableProcessors(); worker++) {
             String name = "worker" + worker;
-            workers.add(() -> work(series, name));
+            workers.add(() -> runWorker(series, name));
         }
-        AllDone.of(workers);
-        assertThat(broken).as("of %d runs", series.runs()).isEmpty();
-        assertThat(next.get()).isGreaterThanOrEqualTo(FIRST + series.runs());
+        ConcurrentTasks.runAll(workers);
+        assertThat(failures).as("of %d runs", series.runs()).isEmpty();
+        assertThat(nextSeed.get()).isGreaterThanOrEqualTo(FIRST_SEED + series.runs());
     }
 
-    private Void work(Series series, String name) throws InterruptedException, IOException {
-        for (long seed = next.getAndIncrement();
-                seed < FIRST + series.runs() && broken.size() < ENOUGH;
-                seed = next.getAndIncrement()) {
+    private Void runWorker(Series series, String name) throws InterruptedException, IOException {
+        for (long seed = nextSeed.getAndIncrement();
+                seed < FIRST_SEED + series.runs() && failures.size() < MAX_FAILURES;
+                seed = nextSeed.getAndIncrement()) {
             try {
                 Scenario scenario = series.scenarios().apply(seed);
-                Optional<Scenario.Violation> violation = assertTimeoutPreemptively(HUNG, () -> scenario.play(name));
+                Optional<Scenario.Violation> violation =
+                        assertTimeoutPreemptively(RUN_TIMEOUT, () -> scenario.run(name));
                 if (violation.isPresent()) {
-                    broken.add(
-                            report(seed, scenario.shrunk(name, violation.get().promise()), name));
+                    failures.add(
+                            report(seed, scenario.shrink(name, violation.get().invariant()), name));
                 }
-            } catch (RuntimeException | Error bug) {
-                broken.add("seed " + seed + ": " + withCauses(bug)
+            } catch (RuntimeException | Error failure) {
+                failures.add("seed " + seed + ": " + stackTraceOf(failure)
                         + series.scenarios().apply(seed));
             }
-            tell(series, done.incrementAndGet());
+            printProgress(series, completedRuns.incrementAndGet());
         }
         return null;
     }
 
-    private static String withCauses(Throwable bug) {
+    private static String stackTraceOf(Throwable failure) {
         StringWriter text = new StringWriter();
-        bug.printStackTrace(new PrintWriter(text));
+        failure.printStackTrace(new PrintWriter(text));
         return text.toString();
     }
 
     /** Prints progress at intervals, because a million runs take a long time. */
-    private void tell(Series series, long runs) {
-        if (runs % TOLD == 0 || runs == series.runs()) {
+    private void printProgress(Series series, long runs) {
+        if (runs % PROGRESS_INTERVAL == 0 || runs == series.runs()) {
             System.out.printf(
                     "%s runs: %,d of %,d from seed %d, %d s, %d violations%n",
                     series.name(),
                     runs,
                     series.runs(),
-                    FIRST,
-                    Duration.ofNanos(System.nanoTime() - start).toSeconds(),
-                    broken.size());
+                    FIRST_SEED,
+                    Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(),
+                    failures.size());
         }
     }
 
-    private static String report(long seed, Scenario small, String name) throws InterruptedException, IOException {
-        Scenario.Violation violation = small.play(name).orElseThrow();
-        String text = "# " + violation.promise() + ", found with seed " + seed + "\n" + small;
+    private static String report(long seed, Scenario shrunk, String name) throws InterruptedException, IOException {
+        Scenario.Violation violation = shrunk.run(name).orElseThrow();
+        String text = "# " + violation.invariant() + ", found with seed " + seed + "\n" + shrunk;
         Path directory = Path.of("target", "scenarios");
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve(violation.promise() + "-" + seed + ".txt"), text);
+        Files.writeString(directory.resolve(violation.invariant() + "-" + seed + ".txt"), text);
         return "seed " + seed + ": " + violation + "\n" + text;
     }
 }

@@ -50,64 +50,64 @@ class ReplacedManagersTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
-    private final AtomicInteger fewest = new AtomicInteger();
+    private final AtomicInteger minManagerCount = new AtomicInteger();
 
-    private BooleanSupplier deaf = () -> false;
+    private BooleanSupplier hostsUnreachable = () -> false;
 
     /**
      * Fails every operation while the hosts are marked unreachable, and records the lowest manager count seen after any
      * operation.
      */
-    private final class Counting implements Fate {
+    private final class ManagerCountingFate implements Fate {
         @Override
-        public void before(String place, String act) throws RemoteException {
-            if (deaf.getAsBoolean()) {
-                throw new RemoteException(place + " is unreachable", false);
+        public void before(String host, String operation) throws RemoteException {
+            if (hostsUnreachable.getAsBoolean()) {
+                throw new RemoteException(host + " is unreachable", false);
             }
         }
 
         @Override
-        public void after(String place, String act) {
-            context.swarms().stream()
+        public void after(String host, String operation) {
+            simulation.swarms().stream()
                     .mapToInt(swarm -> (int) swarm.objects("nodes").stream()
                             .filter(node ->
                                     node.path("Spec").path("Role").asString("").equals("manager"))
                             .count())
-                    .forEach(managers -> fewest.accumulateAndGet(managers, Math::min));
+                    .forEach(managers -> minManagerCount.accumulateAndGet(managers, Math::min));
         }
     }
 
     @BeforeEach
     void create_three_managers() throws IOException {
-        context.close();
+        simulation.close();
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Counting());
-        skep = new SimulatedSkep(directory, context, pace);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new ManagerCountingFate());
+        skep = new SimulatedSkep(directory, simulation, pace);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        typed(0, "apply", "-auto-approve");
+        run(0, "apply", "-auto-approve");
     }
 
     @AfterEach
     void close() {
-        context.close();
+        simulation.close();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[0]", "[2]", "[0, 1]", "[1, 2]", "[0, 1, 2]"})
     void the_swarm_survives_replacing_manager_hosts(String changed) throws IOException {
-        String swarm = swarm();
+        String swarm = swarmId();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("[]", changed));
 
-        typed(0, "apply", "-auto-approve");
+        run(0, "apply", "-auto-approve");
 
-        assertThat(swarm()).isEqualTo(swarm);
-        assertThat(context.machines().all()).hasSize(3);
+        assertThat(swarmId()).isEqualTo(swarm);
+        assertThat(simulation.machines().all()).hasSize(3);
         assertThat(images()).filteredOn("debian-13"::equals).hasSize(changed.split(",", -1).length);
-        assertThat(typed(0, "status")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
-        assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(run(0, "status")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
+        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
@@ -116,78 +116,79 @@ class ReplacedManagersTest {
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace(
                         "\"manager\"", "\"manager\"  listen_addr = count.index == 1 ? \"0.0.0.0:4444\" : null"));
-        deaf = () -> journal().contains("Demote m-1");
-        typed(6, "apply", "-auto-approve");
-        deaf = () -> false;
+        hostsUnreachable = () -> readJournal().contains("Demote m-1");
+        run(6, "apply", "-auto-approve");
+        hostsUnreachable = () -> false;
 
-        assertThat(typed(0, "plan")).contains("node.m[1] must be replaced");
+        assertThat(run(0, "plan")).contains("node.m[1] must be replaced");
     }
 
     @Test
     void refuses_to_rejoin_the_only_manager() throws IOException {
-        String alone = TOPOLOGY.replace("count = 3", "count = 1");
-        Files.writeString(directory.resolve("main.hcl"), alone);
-        typed(0, "apply", "-auto-approve");
-        String moved = "\"manager\"  listen_addr = \"0.0.0.0:4444\"";
+        String singleManager = TOPOLOGY.replace("count = 3", "count = 1");
+        Files.writeString(directory.resolve("main.hcl"), singleManager);
+        run(0, "apply", "-auto-approve");
+        String withListenAddress = "\"manager\"  listen_addr = \"0.0.0.0:4444\"";
 
-        Files.writeString(directory.resolve("main.hcl"), alone.replace("\"manager\"", moved));
-        assertThat(typed(8, "plan")).contains("The only manager cannot rejoin the swarm");
+        Files.writeString(directory.resolve("main.hcl"), singleManager.replace("\"manager\"", withListenAddress));
+        assertThat(run(8, "plan")).contains("The only manager cannot rejoin the swarm");
 
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"manager\"", moved));
-        typed(0, "apply", "-auto-approve");
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"manager\"", withListenAddress));
+        run(0, "apply", "-auto-approve");
     }
 
     @Test
     void changes_a_swarm_setting_in_the_same_plan() throws IOException {
-        String swarm = swarm();
+        String swarm = swarmId();
         Files.writeString(
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace("[]", "[0, 1, 2]").replace("swarm {}", "swarm { task_history_limit = 7 }"));
 
-        fewest.set(3);
-        typed(0, "apply", "-auto-approve");
+        minManagerCount.set(3);
+        run(0, "apply", "-auto-approve");
 
-        assertThat(swarm()).isEqualTo(swarm);
-        assertThat(fewest).as("lowest manager count").hasValue(2);
-        assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(swarmId()).isEqualTo(swarm);
+        assertThat(minManagerCount).as("lowest manager count").hasValue(2);
+        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
     void replaces_an_unchanged_manager_host_with_the_replace_flag() {
-        String swarm = swarm();
-        Map<String, Integer> before = numbers();
+        String swarm = swarmId();
+        Map<String, Integer> before = machineNumbers();
 
-        typed(0, "apply", "-auto-approve", "-replace=host.m[2]");
+        run(0, "apply", "-auto-approve", "-replace=host.m[2]");
 
-        assertThat(swarm()).isEqualTo(swarm);
+        assertThat(swarmId()).isEqualTo(swarm);
         Map<String, Integer> expected = new HashMap<>(before);
         expected.put("m-2", 4);
-        assertThat(numbers()).isEqualTo(expected);
-        assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(machineNumbers()).isEqualTo(expected);
+        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
     void refuses_to_replace_managers_while_the_swarm_is_unreachable() {
-        context.cut("m-0", Duration.ofHours(1));
-        context.cut("m-2", Duration.ofHours(1));
+        simulation.cut("m-0", Duration.ofHours(1));
+        simulation.cut("m-2", Duration.ofHours(1));
 
-        assertThat(typed(1, "plan", "-replace=host.m[0]", "-replace=host.m[2]"))
+        assertThat(run(1, "plan", "-replace=host.m[0]", "-replace=host.m[2]"))
                 .contains("Resource is unreachable", "swarm.cluster");
     }
 
     @Test
     void replaces_the_only_manager_only_if_another_is_added() throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("count = 3", "count = 1"));
-        typed(0, "apply", "-auto-approve");
-        String swarm = swarm();
+        run(0, "apply", "-auto-approve");
+        String swarm = swarmId();
         String changed = TOPOLOGY.replace("[]", "[0]");
 
         Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 1"));
-        assertThat(typed(8, "plan")).contains("Replacing the only manager would destroy the swarm", "Add another manager");
+        assertThat(run(8, "plan"))
+                .contains("Replacing the only manager would destroy the swarm", "Add another manager");
 
         Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 2"));
-        typed(0, "apply", "-auto-approve");
-        assertThat(swarm()).isEqualTo(swarm);
+        run(0, "apply", "-auto-approve");
+        assertThat(swarmId()).isEqualTo(swarm);
         assertThat(images()).containsExactlyInAnyOrder("debian-13", "debian-12");
     }
 
@@ -196,27 +197,27 @@ class ReplacedManagersTest {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace("\"manager\"", "count.index == 1 ? \"manager\" : \"worker\""));
-        typed(0, "apply", "-auto-approve");
-        byHand("m-2", "manager");
-        byHand("m-1", "worker");
+        run(0, "apply", "-auto-approve");
+        setRoleManually("m-2", "manager");
+        setRoleManually("m-1", "worker");
 
-        assertThat(typed(0, "apply", "-auto-approve", "-parallelism=1"))
+        assertThat(run(0, "apply", "-auto-approve", "-parallelism=1"))
                 .contains("Promote m-1", "Demote m-2")
                 .doesNotContain("Join");
 
-        assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     /**
      * Returns the machine number of each host. Hosts are created concurrently, so their numbers are not predictable.
      */
-    private Map<String, Integer> numbers() {
-        return context.machines().all().stream()
+    private Map<String, Integer> machineNumbers() {
+        return simulation.machines().all().stream()
                 .collect(Collectors.toMap(machine -> machine.tag().name(), SimulatedMachine::number));
     }
 
-    private void byHand(String host, String role) {
-        FakeSwarm swarm = context.swarms().iterator().next();
+    private void setRoleManually(String host, String role) {
+        FakeSwarm swarm = simulation.swarms().iterator().next();
         swarm.objects("nodes").stream()
                 .filter(node -> node.at("/Description/Hostname").asString("").equals(host))
                 .forEach(node -> swarm.byHand(
@@ -225,36 +226,36 @@ class ReplacedManagersTest {
                         entry -> entry.withObject("Spec").put("Role", role)));
     }
 
-    private String journal() {
+    private String readJournal() {
         try (Stream<Path> files = Files.list(directory.resolve(".skep/state"))) {
-            StringBuilder all = new StringBuilder();
+            StringBuilder text = new StringBuilder();
             for (Path file : files.filter(each -> each.getFileName().toString().startsWith("journal"))
                     .toList()) {
-                all.append(Files.readString(file));
+                text.append(Files.readString(file));
             }
-            return all.toString();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+            return text.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private List<String> images() {
-        return context.machines().all().stream().map(SimulatedMachine::image).toList();
+        return simulation.machines().all().stream().map(SimulatedMachine::image).toList();
     }
 
     /** Returns the ID of the live swarm with quorum, and asserts that there is exactly one. */
-    private String swarm() {
-        List<String> holding = context.swarms().stream()
+    private String swarmId() {
+        List<String> liveSwarmIds = simulation.swarms().stream()
                 .filter(swarm -> swarm.holds() && !swarm.over())
                 .map(FakeSwarm::id)
                 .toList();
-        assertThat(holding).hasSize(1);
-        return holding.getFirst();
+        assertThat(liveSwarmIds).hasSize(1);
+        return liveSwarmIds.getFirst();
     }
 
-    private String typed(int exit, String... words) {
-        Left left = skep.type(words);
-        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(exit);
-        return left.out() + left.err();
+    private String run(int expectedExitCode, String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
+        return result.out() + result.err();
     }
 }

@@ -27,30 +27,30 @@ class RootlessTest {
 
     @Test
     void sets_up_the_user_before_installing_and_changes_it_in_place() throws IOException {
-        assertThat(applied("engine { rootless = \"ann\"  data_root = \"/srv/ann\" }"))
+        assertThat(applyAndVerify("engine { rootless = \"ann\"  data_root = \"/srv/ann\" }"))
                 .containsSubsequence("alpha to run as ann: done", "Install Docker Engine on alpha: done");
-        assertThat(applied("engine { rootless = \"bob\" }"))
+        assertThat(applyAndVerify("engine { rootless = \"bob\" }"))
                 .containsSubsequence(
                         "\"ann\" -> \"bob\"", "run as bob: done", "Configure Docker Engine on alpha: done");
-        assertThat(applied("engine { rootless = \"bob\"  labels = { size = \"small\" } }"))
+        assertThat(applyAndVerify("engine { rootless = \"bob\"  labels = { size = \"small\" } }"))
                 .doesNotContain("run as");
-        assertThat(applied("engine {}"))
+        assertThat(applyAndVerify("engine {}"))
                 .containsSubsequence("run as root: done", "Configure Docker Engine on alpha: done");
     }
 
     @Test
     void uninstalling_an_engine_clears_its_rootless_user() throws IOException {
-        applied("engine { rootless = \"ann\"  on_destroy = \"uninstall\" }");
+        applyAndVerify("engine { rootless = \"ann\"  on_destroy = \"uninstall\" }");
 
-        assertThat(applied("")).contains("remain in ~ann/.local/share/docker");
-        assertThat(applied("engine {}")).doesNotContain("run as");
+        assertThat(applyAndVerify("")).contains("remain in ~ann/.local/share/docker");
+        assertThat(applyAndVerify("engine {}")).doesNotContain("run as");
     }
 
     @Test
     void refuses_a_rootless_engine_in_a_swarm() throws IOException {
-        applied("engine {}\nswarm { role = \"manager\" }");
+        applyAndVerify("engine {}\nswarm { role = \"manager\" }");
 
-        Left refused = typed("engine { rootless = \"ann\" }\nswarm { role = \"manager\" }", "plan");
+        Left refused = run("engine { rootless = \"ann\" }\nswarm { role = \"manager\" }", "plan");
 
         assertThat(refused.exit()).isOne();
         assertThat(refused.err()).contains("A rootless engine cannot join a swarm", "main.hcl line 3");
@@ -66,21 +66,21 @@ class RootlessTest {
                 "rootless = \"ann\"  tls { listen = \"0.0.0.0\" } | rootless conflicts with the tls block"
             })
     void rejects_invalid_settings_with_their_location(String settings, String reason) throws IOException {
-        Left refused = typed("engine { " + settings + " }", "validate");
+        Left refused = run("engine { " + settings + " }", "validate");
 
         assertThat(refused.exit()).isOne();
         assertThat(refused.err().replaceAll("[\\s│]+", " ")).contains(reason, "main.hcl line 3");
     }
 
-    private String applied(String settings) throws IOException {
-        Left applied = typed(settings, "apply", "-auto-approve");
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
-        assertThat(typed(settings, "plan").out()).contains("No changes.");
-        return applied.out();
+    private String applyAndVerify(String settings) throws IOException {
+        Left result = run(settings, "apply", "-auto-approve");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(run(settings, "plan").out()).contains("No changes.");
+        return result.out();
     }
 
-    private Left typed(String settings, String... words) throws IOException {
+    private Left run(String settings, String... args) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
-        return new SimulatedSkep(directory, new FakePace()).type(words);
+        return new SimulatedSkep(directory, new FakePace()).type(args);
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.cli.simulated;
 
-import io.skep.cli.simulated.promises.Promise;
-import io.skep.cli.simulation.Trial;
+import io.skep.cli.simulated.invariants.Invariant;
+import io.skep.cli.simulation.SimulationHarness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
  */
 record Scenario(List<Operation> operations) {
 
-    private static final int PATIENCE = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     /** An invariant that did not hold. */
-    record Violation(String promise, String what, Operation operation) {}
+    record Violation(String invariant, String detail, Operation operation) {}
 
     Scenario {
         operations = List.copyOf(operations);
@@ -28,41 +28,41 @@ record Scenario(List<Operation> operations) {
     static Scenario random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Operation> operations = new ArrayList<>();
-        Shape shape = Shape.random(random);
+        TopologyShape shape = TopologyShape.random(random);
         int length = 1 + random.nextInt(3);
         for (int index = 0; index < length; index++) {
             operations.add(Operation.random(random, shape));
-            shape = shape.changed(random);
+            shape = shape.mutate(random);
         }
         return new Scenario(operations);
     }
 
     /** Runs the scenario and returns the first invariant violation, if any. */
-    Optional<Violation> play(String name) throws InterruptedException {
-        return play(name, () -> {});
+    Optional<Violation> run(String name) throws InterruptedException {
+        return run(name, () -> {});
     }
 
-    /** Runs the scenario like {@link #play(String)}, and calls {@code onKill} after each operation that was killed. */
-    Optional<Violation> play(String name, Runnable onKill) throws InterruptedException {
-        try (Trial trial = new Trial(name)) {
-            List<Promise> promises = Promise.all();
-            Shape desired = new Shape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    /** Runs the scenario like {@link #run(String)}, and calls {@code onKill} after each operation that was killed. */
+    Optional<Violation> run(String name, Runnable onKill) throws InterruptedException {
+        try (SimulationHarness trial = new SimulationHarness(name)) {
+            List<Invariant> invariants = Invariant.all();
+            TopologyShape desired = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
             for (Operation operation : operations) {
-                Trial.Ending ending = trial.perform(operation);
-                if (trial.killed()) {
+                SimulationHarness.RunResult result = trial.perform(operation);
+                if (trial.wasKilled()) {
                     onKill.run();
                 }
-                Optional<Violation> violation = checked(promises, trial, ending);
+                Optional<Violation> violation = checkInvariants(invariants, trial, result);
                 if (violation.isPresent()) {
                     return violation;
                 }
-                desired = operation.verb().equals("apply") ? Shape.of(operation.what()) : desired;
+                desired = operation.verb().equals("apply") ? TopologyShape.parse(operation.argument()) : desired;
             }
             trial.world().mend();
-            Optional<Violation> violation = reach(promises, trial, Operation.apply(desired));
+            Optional<Violation> violation = converge(invariants, trial, Operation.apply(desired));
             return violation.isPresent()
                     ? violation
-                    : reach(promises, trial, new Operation("destroy", "", 0, ""))
+                    : converge(invariants, trial, new Operation("destroy", "", 0, ""))
                             .or(() -> trial.machines().isEmpty()
                                     ? Optional.empty()
                                     : Optional.of(new Violation(
@@ -70,25 +70,26 @@ record Scenario(List<Operation> operations) {
         }
     }
 
-    private static Optional<Violation> reach(List<Promise> promises, Trial trial, Operation operation)
-            throws InterruptedException {
-        Trial.Ending ending = trial.perform(operation);
-        for (int tries = 1; tries < PATIENCE && !ending.complete(); tries++) {
-            Optional<Violation> violation = checked(promises, trial, ending);
+    private static Optional<Violation> converge(
+            List<Invariant> invariants, SimulationHarness trial, Operation operation) throws InterruptedException {
+        SimulationHarness.RunResult result = trial.perform(operation);
+        for (int attempts = 1; attempts < MAX_ATTEMPTS && !result.isComplete(); attempts++) {
+            Optional<Violation> violation = checkInvariants(invariants, trial, result);
             if (violation.isPresent()) {
                 return violation;
             }
-            ending = trial.perform(operation);
+            result = trial.perform(operation);
         }
-        return checked(promises, trial, ending.asGoal());
+        return checkInvariants(invariants, trial, result.requiringConvergence());
     }
 
-    private static Optional<Violation> checked(List<Promise> promises, Trial trial, Trial.Ending ending)
+    private static Optional<Violation> checkInvariants(
+            List<Invariant> invariants, SimulationHarness trial, SimulationHarness.RunResult result)
             throws InterruptedException {
-        for (Promise promise : promises) {
-            Optional<String> broken = promise.broken(trial, ending);
-            if (broken.isPresent()) {
-                return Optional.of(new Violation(promise.name(), broken.get(), ending.operation()));
+        for (Invariant invariant : invariants) {
+            Optional<String> failure = invariant.findViolation(trial, result);
+            if (failure.isPresent()) {
+                return Optional.of(new Violation(invariant.name(), failure.get(), result.operation()));
             }
         }
         return Optional.empty();
@@ -98,15 +99,15 @@ record Scenario(List<Operation> operations) {
      * Returns the smallest scenario that violates the same invariant, found by repeatedly dropping operations, faults
      * and kills.
      */
-    Scenario shrunk(String name, String promise) throws InterruptedException {
+    Scenario shrink(String name, String invariant) throws InterruptedException {
         Scenario best = this;
-        for (boolean better = true; better; ) {
-            better = false;
-            for (Scenario smaller : best.smaller()) {
-                Optional<Violation> violation = smaller.play(name);
-                if (violation.filter(each -> each.promise().equals(promise)).isPresent()) {
+        for (boolean improved = true; improved; ) {
+            improved = false;
+            for (Scenario smaller : best.simplifications()) {
+                Optional<Violation> violation = smaller.run(name);
+                if (violation.filter(each -> each.invariant().equals(invariant)).isPresent()) {
                     best = smaller;
-                    better = true;
+                    improved = true;
                     break;
                 }
             }
@@ -114,7 +115,7 @@ record Scenario(List<Operation> operations) {
         return best;
     }
 
-    private List<Scenario> smaller() {
+    private List<Scenario> simplifications() {
         List<Scenario> smaller = new ArrayList<>();
         for (int index = 0; index < operations.size(); index++) {
             if (operations.size() > 1) {
@@ -123,7 +124,7 @@ record Scenario(List<Operation> operations) {
                 smaller.add(new Scenario(fewer));
             }
             Operation operation = operations.get(index);
-            for (Operation simpler : List.of(operation.calm(), operation.unkilled())) {
+            for (Operation simpler : List.of(operation.withoutFaults(), operation.withoutKill())) {
                 if (!simpler.equals(operation)) {
                     List<Operation> others = new ArrayList<>(operations);
                     others.set(index, simpler);
@@ -143,10 +144,10 @@ record Scenario(List<Operation> operations) {
      * Parses the format of {@link #toString}. Lines that start with {@code #} are comments that say why the scenario is
      * kept.
      */
-    static Scenario of(String text) {
+    static Scenario parse(String text) {
         return new Scenario(text.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(Operation::of)
+                .map(Operation::parse)
                 .toList());
     }
 }

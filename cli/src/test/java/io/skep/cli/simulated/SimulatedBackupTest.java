@@ -34,9 +34,9 @@ class SimulatedBackupTest {
     @Test
     void backup_and_restore_are_refused() throws IOException {
         FakePace pace = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
+        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
             SimulatedSkep skep =
-                    new SimulatedSkep(directory, context, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
+                    new SimulatedSkep(directory, simulation, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
             Files.writeString(directory.resolve("main.hcl"), """
                     skep { name = "shop" }
                     host "alpha" {
@@ -49,7 +49,8 @@ class SimulatedBackupTest {
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
             String state = skep.type("state", "pull").out();
             writeBackup(
-                    field(state, "lineage"), context.swarms().iterator().next().id());
+                    field(state, "lineage"),
+                    simulation.swarms().iterator().next().id());
 
             for (Left refused : List.of(
                     skep.type("swarm", "backup", "-without-majority"),
@@ -89,7 +90,7 @@ class SimulatedBackupTest {
             tar.write(new byte[1024]);
         }
         byte[] archive = bytes.toByteArray();
-        BackupMetadata facts = new BackupMetadata(
+        BackupMetadata metadata = new BackupMetadata(
                 "shop",
                 lineage,
                 cluster,
@@ -103,6 +104,7 @@ class SimulatedBackupTest {
                 List.of("alpha (manager)"),
                 Sha256.hex(archive),
                 archive.length);
-        new BackupFile(facts, archive).write(directory.resolve("swarm.backup"), StateEncryption.with(new Passphrase(PASSPHRASE)));
+        new BackupFile(metadata, archive)
+                .write(directory.resolve("swarm.backup"), StateEncryption.with(new Passphrase(PASSPHRASE)));
     }
 }

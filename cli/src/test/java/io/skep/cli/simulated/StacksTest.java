@@ -25,7 +25,7 @@ class StacksTest {
             }
             """;
     private static final String STACK = "stack \"shop\" { compose = \"compose.yaml\" }\n";
-    private static final String BOTH = """
+    private static final String TWO_SERVICES = """
             services:
               web: { image: "nginx:1.27", networks: [front], secrets: [db], configs: [page] }
               cache: { image: "redis:7", networks: [back] }
@@ -33,7 +33,7 @@ class StacksTest {
             secrets: { db: { file: db.txt } }
             configs: { page: { content: hello } }
             """;
-    private static final String ONE = """
+    private static final String ONE_SERVICE = """
             services:
               web: { image: "nginx:1.27", networks: [front] }
             networks: { front: }
@@ -42,11 +42,11 @@ class StacksTest {
     @TempDir
     private Path directory;
 
-    private SimulatedSkep here = new SimulatedSkep(Path.of(""), new FakePace());
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void directory() throws IOException {
-        here = new SimulatedSkep(directory, new FakePace());
+    void setUp() throws IOException {
+        skep = new SimulatedSkep(directory, new FakePace());
         write("main.hcl", HOSTS + STACK);
         write("db.txt", "swordfish");
     }
@@ -57,12 +57,12 @@ class StacksTest {
 
     @Test
     void destroys_resources_removed_from_the_compose_file() throws IOException {
-        write("compose.yaml", BOTH);
-        assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
+        write("compose.yaml", TWO_SERVICES);
+        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
 
-        write("compose.yaml", ONE);
-        Left plan = here.type("plan");
-        Left pruned = here.type("apply", "-auto-approve");
+        write("compose.yaml", ONE_SERVICE);
+        Left plan = skep.type("plan");
+        Left pruned = skep.type("apply", "-auto-approve");
 
         assertThat(plan.out())
                 .contains(
@@ -73,46 +73,48 @@ class StacksTest {
                         "service.shop_web will be updated in place",
                         "Plan: 0 to add, 1 to change, 4 to destroy.");
         assertThat(pruned.exit()).as(pruned.out()).isZero();
-        assertThat(here.type("plan").out()).contains("No changes.");
+        assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_removed_block_must_name_the_stacks_resources_instead_of_the_stack() throws IOException {
-        write("compose.yaml", ONE);
-        here.type("apply", "-auto-approve");
-        String keep = "removed {\n  from = %s\n  lifecycle { destroy = false }\n}\n";
+        write("compose.yaml", ONE_SERVICE);
+        skep.type("apply", "-auto-approve");
+        String removedBlock = "removed {\n  from = %s\n  lifecycle { destroy = false }\n}\n";
 
-        write("main.hcl", HOSTS + keep.formatted("stack.shop"));
-        Left whole = here.type("apply", "-auto-approve");
-        write("main.hcl", HOSTS + keep.formatted("service.shop_web") + keep.formatted("network.shop_front"));
-        Left parts = here.type("plan");
+        write("main.hcl", HOSTS + removedBlock.formatted("stack.shop"));
+        Left stackResult = skep.type("apply", "-auto-approve");
+        write(
+                "main.hcl",
+                HOSTS + removedBlock.formatted("service.shop_web") + removedBlock.formatted("network.shop_front"));
+        Left resourcesPlan = skep.type("plan");
 
-        assertThat(whole.exit()).isEqualTo(1);
-        assertThat(whole.err()).contains("Removed block does not refer to a resource");
-        assertThat(parts.out()).contains("service.shop_web will be removed from the state", "0 to destroy");
+        assertThat(stackResult.exit()).isEqualTo(1);
+        assertThat(stackResult.err()).contains("Removed block does not refer to a resource");
+        assertThat(resourcesPlan.out()).contains("service.shop_web will be removed from the state", "0 to destroy");
     }
 
     @Test
     void rejects_moving_a_stack_if_its_resources_would_be_recreated() throws IOException {
-        write("compose.yaml", ONE);
-        here.type("apply", "-auto-approve");
+        write("compose.yaml", ONE_SERVICE);
+        skep.type("apply", "-auto-approve");
 
         write(
                 "main.hcl",
                 HOSTS + STACK.replace("shop", "store") + "moved {\n  from = stack.shop\n  to = stack.store\n}\n");
-        Left moved = here.type("apply", "-auto-approve");
+        Left result = skep.type("apply", "-auto-approve");
         write("main.hcl", HOSTS + STACK);
 
-        assertThat(moved.exit()).as(moved.out()).isEqualTo(1);
-        assertThat(moved.err()).contains("Cannot move resource", "stack.shop (main.hcl:", "Keep the old name");
-        assertThat(here.type("plan").out()).contains("No changes.");
+        assertThat(result.exit()).as(result.out()).isEqualTo(1);
+        assertThat(result.err()).contains("Cannot move resource", "stack.shop (main.hcl:", "Keep the old name");
+        assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void moves_a_stack_whose_resources_keep_their_names() throws IOException {
-        write("compose.yaml", ONE);
+        write("compose.yaml", ONE_SERVICE);
         write("main.hcl", HOSTS + STACK.replace("shop", "shop-a"));
-        here.type("apply", "-auto-approve");
+        skep.type("apply", "-auto-approve");
 
         write("main.hcl", HOSTS + """
                 stack "shop" {
@@ -125,46 +127,46 @@ class StacksTest {
                 }
                 """);
 
-        assertThat(here.type("plan").out()).contains("No changes.");
+        assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void destroys_all_resources_of_a_stack_removed_from_the_topology() throws IOException {
-        write("compose.yaml", BOTH);
-        here.type("apply", "-auto-approve");
+        write("compose.yaml", TWO_SERVICES);
+        skep.type("apply", "-auto-approve");
 
         write("main.hcl", HOSTS);
 
-        assertThat(here.type("plan").out()).contains("Plan: 0 to add, 0 to change, 6 to destroy.");
-        assertThat(here.type("apply", "-auto-approve").exit()).isZero();
-        assertThat(here.type("plan").out()).contains("No changes.");
+        assertThat(skep.type("plan").out()).contains("Plan: 0 to add, 0 to change, 6 to destroy.");
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_changed_secret_updates_the_service_that_uses_it() throws IOException {
-        write("compose.yaml", BOTH);
-        assertThat(here.type("apply", "-auto-approve").err()).isEmpty();
+        write("compose.yaml", TWO_SERVICES);
+        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
 
         write("db.txt", "marlin");
-        Left moved = here.type("apply", "-auto-approve");
+        Left result = skep.type("apply", "-auto-approve");
 
-        assertThat(moved.out())
+        assertThat(result.out())
                 .containsSubsequence(
                         "Create secret shop_db: done",
                         "Update service shop_web: done",
                         "Remove secret shop_db (deposed): done");
-        assertThat(here.type("plan").out()).contains("No changes.");
+        assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void secret_values_appear_in_no_file_or_output() throws IOException {
-        write("compose.yaml", BOTH);
+        write("compose.yaml", TWO_SERVICES);
 
-        Left plan = here.type("plan", "-out=saved");
-        Left made = here.type("apply", "saved");
+        Left plan = skep.type("plan", "-out=saved");
+        Left applied = skep.type("apply", "saved");
 
-        assertThat(made.exit()).as(made.out() + made.err()).isZero();
-        assertThat(plan.out() + made.out() + made.err()).doesNotContain("swordfish", "c3dvcmRmaXNo");
+        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        assertThat(plan.out() + applied.out() + applied.err()).doesNotContain("swordfish", "c3dvcmRmaXNo");
         try (Stream<Path> files = Files.walk(directory)) {
             List<Path> written = files.filter(Files::isRegularFile)
                     .filter(file -> !file.endsWith("db.txt"))
@@ -183,39 +185,39 @@ class StacksTest {
     void rereads_a_dotenv_secret_on_apply_and_never_stores_it() throws IOException {
         write("compose.yaml", "services: { web: { image: nginx } }\nsecrets: { own: { environment: OWN } }\n");
         write(".env", "OTHER=1\nOWN='sword $fish'\n");
-        Left plan = here.type("plan", "-out=saved");
+        Left plan = skep.type("plan", "-out=saved");
         assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
 
-        Left made = here.type("apply", "saved");
+        Left applied = skep.type("apply", "saved");
 
-        assertThat(made.exit()).as(made.out() + made.err()).isZero();
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
         assertThat(Files.readString(directory.resolve("saved")))
                 .contains("secret.shop_own")
                 .doesNotContain("sword");
         assertThat(Files.readString(directory.resolve(".skep/state.json"))).doesNotContain("sword");
         write(".env", "OWN=another\n");
-        assertThat(here.type("plan").out()).contains("secret.shop_own must be replaced");
+        assertThat(skep.type("plan").out()).contains("secret.shop_own must be replaced");
     }
 
     @Test
     void a_saved_plan_is_applied_after_its_compose_file_is_gone() throws IOException {
-        write("compose.yaml", ONE);
-        here.type("plan", "-out=saved");
+        write("compose.yaml", ONE_SERVICE);
+        skep.type("plan", "-out=saved");
 
         Files.delete(directory.resolve("compose.yaml"));
-        Left made = here.type("apply", "saved");
+        Left applied = skep.type("apply", "saved");
 
-        assertThat(made.exit()).as(made.out() + made.err()).isZero();
-        assertThat(made.out()).contains("Create service shop_web: done");
+        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        assertThat(applied.out()).contains("Create service shop_web: done");
     }
 
     @Test
     void rejects_a_block_with_the_same_address_as_a_stack_resource() throws IOException {
-        write("compose.yaml", ONE);
+        write("compose.yaml", ONE_SERVICE);
         write("main.hcl", HOSTS + STACK + "service \"shop_web\" { image = \"nginx\" }\n");
 
-        Left plan = here.type("plan");
+        Left plan = skep.type("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
         assertThat(plan.out() + plan.err()).contains("Duplicate resource", "service.shop_web is already declared");
@@ -223,7 +225,7 @@ class StacksTest {
 
     @Test
     void a_service_can_depend_on_a_whole_stack() throws IOException {
-        write("compose.yaml", ONE);
+        write("compose.yaml", ONE_SERVICE);
         write("main.hcl", HOSTS + STACK + """
                         service "after" {
                           image      = "alpine"
@@ -232,9 +234,9 @@ class StacksTest {
                         }
                         """);
 
-        Left made = here.type("apply", "-auto-approve");
+        Left applied = skep.type("apply", "-auto-approve");
 
-        assertThat(made.out())
+        assertThat(applied.out())
                 .containsSubsequence(
                         "Wait for service shop_web to converge: done", "Create service after: done", "Apply complete");
     }
@@ -245,20 +247,20 @@ class StacksTest {
                 "compose.yaml",
                 "services: { web: { image: nginx, secrets: [x] } }\nsecrets: { x: { external: true } }\n");
 
-        Left made = here.type("apply", "-auto-approve");
+        Left applied = skep.type("apply", "-auto-approve");
 
-        assertThat(made.exit()).isNotZero();
-        assertThat(made.out() + made.err()).contains("The swarm has no secret for secret.x");
+        assertThat(applied.exit()).isNotZero();
+        assertThat(applied.out() + applied.err()).contains("The swarm has no secret for secret.x");
     }
 
     @Test
     void targets_a_single_resource_of_a_stack() throws IOException {
-        write("compose.yaml", BOTH);
+        write("compose.yaml", TWO_SERVICES);
         write("main.hcl", HOSTS);
-        here.type("apply", "-auto-approve");
+        skep.type("apply", "-auto-approve");
         write("main.hcl", HOSTS + STACK);
 
-        Left plan = here.type("plan", "-target=service.shop_cache");
+        Left plan = skep.type("plan", "-target=service.shop_cache");
 
         assertThat(plan.out())
                 .contains("service.shop_cache will be created", "network.shop_back will be created")
@@ -269,10 +271,10 @@ class StacksTest {
     void shows_the_source_lines_of_an_invalid_compose_file() throws IOException {
         write("compose.yaml", "services:\n  web:\n    imag: nginx\n");
 
-        Left left = here.type("validate");
+        Left result = skep.type("validate");
 
-        assertThat(left.exit()).isNotZero();
-        assertThat(left.out() + left.err())
+        assertThat(result.exit()).isNotZero();
+        assertThat(result.out() + result.err())
                 .contains("on compose.yaml line 3", "3:     imag: nginx", "Did you mean \"image\"?");
     }
 }

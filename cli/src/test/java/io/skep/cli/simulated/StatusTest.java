@@ -36,32 +36,32 @@ class StatusTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
-    void topology() throws IOException {
+    void setUp() throws IOException {
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, pace);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
     }
 
     @Test
     void suggests_apply_when_the_state_is_empty() {
-        Left left = skep.type("status");
+        Left result = skep.type("status");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out()).contains("No resources are in the state.", " apply");
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).contains("No resources are in the state.", " apply");
     }
 
     @Test
     void shows_a_healthy_swarm_in_tables() {
         skep.type("apply", "-auto-approve");
-        Left left = skep.type("status");
+        Left result = skep.type("status");
 
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out())
                 .contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure")
                 .containsPattern("m-0 +leader +ready +active")
                 .containsPattern("web +replicated +2/2 +web:1")
@@ -72,18 +72,24 @@ class StatusTest {
     @Test
     void reports_a_manager_that_is_down() {
         skep.type("apply", "-auto-approve");
-        context.cut("m-2", Duration.ofHours(1));
-        Left left = skep.type("status");
+        simulation.cut("m-2", Duration.ofHours(1));
+        Left result = skep.type("status");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out())
-                .contains("Managers: 2 of 3 reachable; cannot tolerate a manager failure", "The swarm will lose quorum if another manager fails", "Node m-2 is down.");
+        assertThat(result.exit()).isZero();
+        assertThat(result.out())
+                .contains(
+                        "Managers: 2 of 3 reachable; cannot tolerate a manager failure",
+                        "The swarm will lose quorum if another manager fails",
+                        "Node m-2 is down.");
     }
 
     @Test
     void shows_the_engine_error_of_a_node_with_an_expired_certificate() {
         skep.type("apply", "-auto-approve");
-        context.engine("m-2").member().setStateAndError("error", "x509: certificate has expired or is not yet valid");
+        simulation
+                .engine("m-2")
+                .member()
+                .setStateAndError("error", "x509: certificate has expired or is not yet valid");
 
         assertThat(skep.type("status").out())
                 .contains("Node m-2 is down. Its engine reports: x509: certificate has expired or is not yet valid");
@@ -92,10 +98,10 @@ class StatusTest {
     @Test
     void prints_the_status_as_json() {
         skep.type("apply", "-auto-approve");
-        Left left = skep.type("status", "-json");
+        Left result = skep.type("status", "-json");
 
-        assertThat(left.exit()).isZero();
-        assertThat(left.out())
+        assertThat(result.exit()).isZero();
+        assertThat(result.out())
                 .contains("\"managers\":3,\"reachable_managers\":3,\"managers_that_may_fail\":1")
                 .contains("\"name\":\"web\",\"ours\":true,\"mode\":\"replicated\",\"running\":2,\"wanted\":2");
     }
@@ -113,7 +119,8 @@ class StatusTest {
 
     @Test
     void reports_the_unfinished_changes_of_a_failed_apply() throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
+        Files.writeString(
+                directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
         skep.type("apply", "-auto-approve");
 
         assertThat(skep.type("status").out())

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * handling of hosts that are known to be powered off.
  */
 class SwarmPreflightTest {
-    private static final String ONCE = """
+    private static final String NO_RESTART_SERVICE = """
         service "till" {
           image    = "till:1"
           replicas = 3
@@ -40,29 +40,31 @@ class SwarmPreflightTest {
             throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.edit("role = \"worker\"", "role = \"worker\"  " + field + " = \"" + value + "\"");
-        assertThat(refused(fleet, "apply", "-auto-approve")).contains(reason, "w-1");
+        assertThat(runExpectingRefusal(fleet, "apply", "-auto-approve")).contains(reason, "w-1");
     }
 
     @Test
     void tasks_that_would_not_be_replaced_are_not_drained() throws IOException {
-        Fleet fleet = new Fleet(directory, ONCE);
+        Fleet fleet = new Fleet(directory, NO_RESTART_SERVICE);
         String reason = "would not replace the tasks of service till";
-        assertThat(refused(fleet, "drain", "w-0")).contains(reason, "-force");
-        assertThat(refused(fleet, "restart", "w-0", "-auto-approve")).contains(reason);
-        assertThat(refused(fleet, "apply", "-auto-approve", "-replace=host.w[0]"))
+        assertThat(runExpectingRefusal(fleet, "drain", "w-0")).contains(reason, "-force");
+        assertThat(runExpectingRefusal(fleet, "restart", "w-0", "-auto-approve"))
+                .contains(reason);
+        assertThat(runExpectingRefusal(fleet, "apply", "-auto-approve", "-replace=host.w[0]"))
                 .contains(reason);
         fleet.edit("27.5", "28.5");
-        assertThat(refused(fleet, "apply", "-auto-approve")).contains(reason);
+        assertThat(runExpectingRefusal(fleet, "apply", "-auto-approve")).contains(reason);
     }
 
     @Test
     void a_forced_drain_does_not_wait_for_lost_tasks_and_the_next_apply_succeeds() throws IOException {
-        Fleet fleet = new Fleet(directory, ONCE);
-        assertThat(fleet.succeeds("drain", "-force", "w-0")).contains("would not replace the tasks of service till");
-        assertThat(fleet.succeeds("status")).contains("till: 2/3 tasks");
-        fleet.succeeds("apply", "-auto-approve");
+        Fleet fleet = new Fleet(directory, NO_RESTART_SERVICE);
+        assertThat(fleet.runSuccessfully("drain", "-force", "w-0"))
+                .contains("would not replace the tasks of service till");
+        assertThat(fleet.runSuccessfully("status")).contains("till: 2/3 tasks");
+        fleet.runSuccessfully("apply", "-auto-approve");
 
-        fleet.succeeds("plan", "-detailed-exitcode");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
     }
 
     @Test
@@ -71,20 +73,20 @@ class SwarmPreflightTest {
         ObjectNode service = EngineJson.object().put("Name", "theirs");
         service.putObject("TaskTemplate").putObject("ContainerSpec").put("Image", "theirs:1");
         fleet.swarm().makeByHand("services", service);
-        fleet.succeeds("status");
-        assertThat(refused(fleet, "destroy", "-auto-approve")).contains("would stop theirs");
+        fleet.runSuccessfully("status");
+        assertThat(runExpectingRefusal(fleet, "destroy", "-auto-approve")).contains("would stop theirs");
     }
 
     @Test
     void destroy_does_not_wait_for_a_manager_that_is_off() throws IOException {
-        Fleet fleet = new Fleet(directory, ONCE + """
+        Fleet fleet = new Fleet(directory, NO_RESTART_SERVICE + """
         network "back" {}
         config "page" { value = "hello" }
         """);
-        fleet.succeeds("stop", "-all", "-auto-approve");
+        fleet.runSuccessfully("stop", "-all", "-auto-approve");
 
         Instant start = fleet.pace.now();
-        fleet.succeeds("destroy", "-auto-approve");
+        fleet.runSuccessfully("destroy", "-auto-approve");
         assertThat(fleet.context.names()).isEmpty();
         assertThat(Duration.between(start, fleet.pace.now()))
                 .as("simulated time")
@@ -93,27 +95,27 @@ class SwarmPreflightTest {
 
     @Test
     void destroy_is_refused_at_once_if_no_manager_answers() throws IOException {
-        Fleet fleet = new Fleet(directory, ONCE);
+        Fleet fleet = new Fleet(directory, NO_RESTART_SERVICE);
         fleet.context.cut("m", Duration.ofDays(1));
-        assertThat(refused(fleet, "destroy", "-auto-approve"))
+        assertThat(runExpectingRefusal(fleet, "destroy", "-auto-approve"))
                 .contains("No manager can remove the nodes", "-forget-unreachable");
     }
 
     @Test
     void removing_a_stopped_worker_does_not_wait_for_it() throws IOException {
         Fleet fleet = new Fleet(directory, "");
-        fleet.succeeds("stop", "w-1", "-auto-approve");
+        fleet.runSuccessfully("stop", "w-1", "-auto-approve");
         fleet.edit("count = 2", "count = 1");
         Instant start = fleet.pace.now();
-        fleet.succeeds("apply", "-auto-approve");
+        fleet.runSuccessfully("apply", "-auto-approve");
         assertThat(Duration.between(start, fleet.pace.now()))
                 .as("simulated time")
                 .isLessThan(Duration.ofSeconds(30));
     }
 
-    private static String refused(Fleet fleet, String... arguments) {
+    private static String runExpectingRefusal(Fleet fleet, String... arguments) {
         int changes = fleet.swarm().changes();
-        String output = fleet.exits(8, arguments);
+        String output = fleet.runExpecting(8, arguments);
         assertThat(fleet.swarm().changes()).isEqualTo(changes);
         return output;
     }

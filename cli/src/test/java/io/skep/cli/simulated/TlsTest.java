@@ -40,57 +40,59 @@ class TlsTest {
     private Path directory;
 
     private final FakePace pace = new FakePace();
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), pace, Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), pace, Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), pace);
 
     @BeforeEach
-    void applied() throws Exception {
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
-        write(TOPOLOGY);
-        done(skep.type("apply", "-auto-approve"));
+    void setUp() throws Exception {
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, pace);
+        writeTopology(TOPOLOGY);
+        assertSuccess(skep.type("apply", "-auto-approve"));
     }
 
     @Test
     void issues_engine_and_client_certificates_and_the_next_plan_is_empty() throws Exception {
-        assertThat(context.file("m-0", "/etc/docker/server.pem")).isPresent();
-        assertThat(context.file("m-0", "/etc/docker/ca.pem")).isEqualTo(context.file("m-2", "/etc/docker/ca.pem"));
-        assertThat(context.file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
+        assertThat(simulation.file("m-0", "/etc/docker/server.pem")).isPresent();
+        assertThat(simulation.file("m-0", "/etc/docker/ca.pem"))
+                .isEqualTo(simulation.file("m-2", "/etc/docker/ca.pem"));
+        assertThat(simulation
+                        .file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
                         .orElseThrow())
                 .contains("ListenStream=0.0.0.0:2376");
         assertThat(directory.resolve(".skep/tls/alice/key.pem")).exists();
         assertThat(directory.resolve(".skep/tls/bob/cert.pem")).exists();
-        nothingToDo();
-        String own = done(skep.type("state", "pull")).out();
-        assertThat(own).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
+        assertNoChanges();
+        String state = assertSuccess(skep.type("state", "pull")).out();
+        assertThat(state).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
     }
 
     @Test
-    void rotates_the_ca_and_drops_the_previous_one_after_the_overlap()
-            throws Exception {
-        write(TOPOLOGY.replace("ca = 0", "ca = 1"));
-        String before = context.file("m-0", "/etc/docker/server.pem").orElseThrow();
+    void rotates_the_ca_and_drops_the_previous_one_after_the_overlap() throws Exception {
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 1"));
+        String before = simulation.file("m-0", "/etc/docker/server.pem").orElseThrow();
 
         Left planned = skep.type("plan");
         assertThat(planned.out())
                 .contains("rotation", "\"of the former authority\" -> \"valid\"")
                 .contains("9 to change")
                 .contains("Engines will restart to load their certificates", "The containers on m-0, m-1, m-2");
-        Left rotated = done(skep.type("apply", "-auto-approve"));
+        Left rotated = assertSuccess(skep.type("apply", "-auto-approve"));
         assertThat(rotated.out())
                 .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");
-        assertThat(context.file("m-0", "/etc/docker/server.pem")).hasValue(before);
-        assertThat(context.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+        assertThat(simulation.file("m-0", "/etc/docker/server.pem")).hasValue(before);
+        assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(3);
-        nothingToDo();
+        assertNoChanges();
 
         pace.pause(Duration.ofHours(25));
         assertThat(skep.type("plan").out()).contains("the former one is trusted no longer");
-        done(skep.type("apply", "-auto-approve"));
-        assertThat(context.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(2);
-        assertThat(context.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
-        nothingToDo();
+        assertThat(simulation.file("m-0", "/etc/docker/server.pem").orElseThrow())
+                .isNotEqualTo(before);
+        assertNoChanges();
     }
 
     @Test
@@ -103,29 +105,29 @@ class TlsTest {
                 .contains("The certificate of client alice expires on");
         assertThat(skep.type("status", "-json").out())
                 .contains("\"certificate\":\"ends on 2027-01-01\",\"certificate_ends\":\"2027-01-01T");
-        assertThat(skep.type("doctor", "-no-ports").out())
-                .contains("m-0: the engine's certificate ends on 2027-01-01");
+        assertThat(skep.type("doctor", "-no-ports").out()).contains("m-0: the engine's certificate ends on 2027-01-01");
         assertThat(skep.type("plan").out()).contains("certificate = \"ends on 2027-01-01\" -> \"valid\"");
-        done(skep.type("apply", "-auto-approve"));
-        nothingToDo();
+        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertNoChanges();
         assertThat(skep.type("status").out()).doesNotContain("The certificate of the engine");
 
-        String before = context.file("m-0", "/etc/docker/server.pem").orElseThrow();
-        String client = Files.readString(directory.resolve(".skep/tls/alice/key.pem"));
-        write(TOPOLOGY.replace("ca = 0", "ca = 0\n servers = 1\n clients = 1"));
-        done(skep.type("apply", "-auto-approve"));
-        assertThat(context.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
-        assertThat(directory.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(client);
-        nothingToDo();
+        String before = simulation.file("m-0", "/etc/docker/server.pem").orElseThrow();
+        String clientKey = Files.readString(directory.resolve(".skep/tls/alice/key.pem"));
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n servers = 1\n clients = 1"));
+        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertThat(simulation.file("m-0", "/etc/docker/server.pem").orElseThrow())
+                .isNotEqualTo(before);
+        assertThat(directory.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(clientKey);
+        assertNoChanges();
     }
 
     @Test
     void a_machine_without_the_ca_key_can_plan_but_cannot_sign() throws Exception {
         Path keys = directory.resolve(".skep/tls");
         Files.move(keys, directory.resolve("elsewhere"));
-        nothingToDo();
+        assertNoChanges();
 
-        write(TOPOLOGY.replace(
+        writeTopology(TOPOLOGY.replace(
                 "tls { listen = \"0.0.0.0\" }", "tls {\n listen = \"0.0.0.0\"\n sans = [\"docker.example\"]\n }"));
         Left refused = skep.type("apply", "-auto-approve");
         assertThat(refused.exit()).isNotZero();
@@ -133,22 +135,24 @@ class TlsTest {
                 .contains("Missing CA private key", "engine.m[0]", "Copy the .skep/tls directory");
 
         Files.move(directory.resolve("elsewhere"), keys);
-        done(skep.type("apply", "-auto-approve"));
-        nothingToDo();
+        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertNoChanges();
     }
 
     @Test
     void env_and_config_print_the_connection_settings_of_an_engine() {
-        Left env = done(skep.type("env", "-shell=sh", "m-0"));
+        Left env = assertSuccess(skep.type("env", "-shell=sh", "m-0"));
         assertThat(env.out())
                 .contains("export DOCKER_TLS_VERIFY=1", "export DOCKER_HOST=tcp://", ":2376", "DOCKER_MACHINE_NAME=m-0")
                 .contains("DOCKER_CERT_PATH=" + directory.resolve(".skep/tls/alice"))
                 .contains("eval \"$(");
-        assertThat(done(skep.type("env", "-shell=fish", "-client=bob", "m-0")).out())
+        assertThat(assertSuccess(skep.type("env", "-shell=fish", "-client=bob", "m-0"))
+                        .out())
                 .contains("set -gx DOCKER_CERT_PATH '" + directory.resolve(".skep/tls/bob") + "';", "| source");
-        assertThat(done(skep.type("env", "-shell=powershell", "-unset")).out())
+        assertThat(assertSuccess(skep.type("env", "-shell=powershell", "-unset"))
+                        .out())
                 .contains("Remove-Item -ErrorAction Ignore Env:\\DOCKER_HOST");
-        assertThat(done(skep.type("config", "m-1")).out())
+        assertThat(assertSuccess(skep.type("config", "m-1")).out())
                 .contains("--tlsverify --tlscacert=" + directory.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
         assertThat(skep.type("env").err()).contains("Specify one of these hosts: m-0, m-1, m-2.");
         assertThat(skep.type("env", "m-4").err()).contains("Did you mean");
@@ -158,60 +162,67 @@ class TlsTest {
 
     @Test
     void docker_contexts_follow_renewals_and_are_removed_with_their_engine() throws Exception {
-        Path store = directory.resolve("docker");
-        SimulatedSkep here = skep.with(Map.of("DOCKER_CONFIG", store.toString()));
-        assertThat(done(here.type("context", "create", "m-0")).out()).contains("docker context use shop-m-0");
-        done(here.type("context", "create", "-name=other", "-client=bob", "m-1"));
+        Path dockerConfig = directory.resolve("docker");
+        SimulatedSkep withDockerConfig = skep.with(Map.of("DOCKER_CONFIG", dockerConfig.toString()));
+        assertThat(assertSuccess(withDockerConfig.type("context", "create", "m-0"))
+                        .out())
+                .contains("docker context use shop-m-0");
+        assertSuccess(withDockerConfig.type("context", "create", "-name=other", "-client=bob", "m-1"));
         Path meta;
-        try (Stream<Path> made = Files.list(store.resolve("contexts/meta"))) {
-            meta = made.filter(each -> text(each.resolve("meta.json")).contains("shop-m-0"))
+        try (Stream<Path> contextDirectories = Files.list(dockerConfig.resolve("contexts/meta"))) {
+            meta = contextDirectories
+                    .filter(each -> readText(each.resolve("meta.json")).contains("shop-m-0"))
                     .findFirst()
                     .orElseThrow();
         }
-        Path files = store.resolve("contexts/tls").resolve(meta.getFileName()).resolve("docker");
-        assertThat(text(meta.resolve("meta.json"))).contains("\"Host\":\"tcp://", "\"SkipTLSVerify\":false");
-        assertThat(files.resolve("key.pem")).hasContent(text(directory.resolve(".skep/tls/alice/key.pem")));
+        Path files =
+                dockerConfig.resolve("contexts/tls").resolve(meta.getFileName()).resolve("docker");
+        assertThat(readText(meta.resolve("meta.json"))).contains("\"Host\":\"tcp://", "\"SkipTLSVerify\":false");
+        assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
 
-        write(TOPOLOGY.replace("ca = 0", "ca = 0\n clients = 1"));
-        done(here.type("apply", "-auto-approve"));
-        assertThat(files.resolve("key.pem")).hasContent(text(directory.resolve(".skep/tls/alice/key.pem")));
-        done(here.type("context", "rm", "other"));
-        assertThat(here.type("context", "rm", "other").err()).contains("Docker context \"other\" was not created by skep");
-        done(here.type("destroy", "-auto-approve"));
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n clients = 1"));
+        assertSuccess(withDockerConfig.type("apply", "-auto-approve"));
+        assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
+        assertSuccess(withDockerConfig.type("context", "rm", "other"));
+        assertThat(withDockerConfig.type("context", "rm", "other").err())
+                .contains("Docker context \"other\" was not created by skep");
+        assertSuccess(withDockerConfig.type("destroy", "-auto-approve"));
         assertThat(files).doesNotExist();
         assertThat(meta).doesNotExist();
         assertThat(directory.resolve(".skep/contexts")).doesNotExist();
     }
 
-    private static String text(Path file) {
+    private static String readText(Path file) {
         try {
             return Files.readString(file);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     @Test
     void removing_the_tls_blocks_removes_all_certificates() throws Exception {
-        write(TOPOLOGY.replace("tls { listen = \"0.0.0.0\" }", "").replaceFirst("(?s)tls \\{\\n  clients.*", ""));
+        writeTopology(
+                TOPOLOGY.replace("tls { listen = \"0.0.0.0\" }", "").replaceFirst("(?s)tls \\{\\n  clients.*", ""));
         Left plan = skep.type("plan");
         assertThat(plan.out()).contains("client.alice", "tls.authority");
 
-        done(skep.type("apply", "-auto-approve"));
+        assertSuccess(skep.type("apply", "-auto-approve"));
 
-        assertThat(context.file("m-0", "/etc/docker/server.pem")).isEmpty();
-        assertThat(context.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
+        assertThat(simulation.file("m-0", "/etc/docker/server.pem")).isEmpty();
+        assertThat(simulation.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
         assertThat(directory.resolve(".skep/tls")).doesNotExist();
-        nothingToDo();
+        assertNoChanges();
     }
 
     @Test
     void reports_invalid_settings_with_their_location() throws Exception {
-        write(TOPOLOGY.replace("listen = \"0.0.0.0\"", "sans = [\"a b\"]").replace("\"bob\"", "\"b/c\""));
-        Left left = skep.type("validate");
+        writeTopology(
+                TOPOLOGY.replace("listen = \"0.0.0.0\"", "sans = [\"a b\"]").replace("\"bob\"", "\"b/c\""));
+        Left result = skep.type("validate");
 
-        assertThat(left.exit()).isNotZero();
-        assertThat(left.out() + left.err())
+        assertThat(result.exit()).isNotZero();
+        assertThat(result.out() + result.err())
                 .contains(
                         "tls.listen is required",
                         "tls.sans contains \"a b\"",
@@ -220,17 +231,17 @@ class TlsTest {
                         "on main.hcl line 11, in tls");
     }
 
-    private void write(String topology) throws IOException {
+    private void writeTopology(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
     }
 
-    private void nothingToDo() {
-        Left left = skep.type("plan", "-detailed-exitcode");
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
+    private void assertNoChanges() {
+        Left result = skep.type("plan", "-detailed-exitcode");
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
     }
 
-    private static Left done(Left left) {
-        assertThat(left.exit()).as(left.out() + left.err()).isZero();
-        return left;
+    private static Left assertSuccess(Left result) {
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result;
     }
 }

@@ -24,28 +24,28 @@ class TwentyWorkersTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
     void apply() throws IOException {
-        context.close();
+        simulation.close();
         Files.copy(EXAMPLE, directory.resolve("main.hcl"));
         Pace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, pace);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 
     @AfterEach
     void close() {
-        context.close();
+        simulation.close();
     }
 
     @Test
     void the_cluster_matches_the_topology() {
-        assertThat(context.names()).hasSize(23);
-        assertThat(context.swarms()).singleElement().satisfies(swarm -> {
+        assertThat(simulation.names()).hasSize(23);
+        assertThat(simulation.swarms()).singleElement().satisfies(swarm -> {
             assertThat(swarm.objects("nodes"))
                     .filteredOn(node -> node.has("ManagerStatus"))
                     .hasSize(3);
@@ -59,13 +59,13 @@ class TwentyWorkersTest {
 
     @Test
     void recreates_a_worker_that_vanished() throws InterruptedException {
-        String lost = context.names().getLast();
-        context.vanish(lost);
+        String lost = simulation.names().getLast();
+        simulation.vanish(lost);
 
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
 
-        assertThat(context.names()).hasSize(23).contains(lost);
-        assertThat(context.swarms())
+        assertThat(simulation.names()).hasSize(23).contains(lost);
+        assertThat(simulation.swarms())
                 .singleElement()
                 .satisfies(swarm -> assertThat(swarm.objects("nodes")).hasSize(23));
     }
@@ -74,6 +74,6 @@ class TwentyWorkersTest {
     void destroy_removes_every_host() {
         assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
 
-        assertThat(context.names()).isEmpty();
+        assertThat(simulation.names()).isEmpty();
     }
 }

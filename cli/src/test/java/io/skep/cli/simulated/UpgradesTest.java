@@ -58,66 +58,69 @@ class UpgradesTest {
     @TempDir
     private Path directory;
 
-    private final List<String> restarted = new ArrayList<>();
-    private final List<String> belowFloor = new ArrayList<>();
-    private final TreeSet<String> broken = new TreeSet<>();
+    private final List<String> restartedHosts = new ArrayList<>();
+    private final List<String> replicaShortfalls = new ArrayList<>();
+    private final TreeSet<String> brokenHosts = new TreeSet<>();
     private boolean watching;
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
     void create_a_swarm_with_older_engines() throws IOException {
-        context.close();
+        simulation.close();
         FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Watched());
-        skep = new SimulatedSkep(directory, context, pace);
-        write(TOPOLOGY);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new RestartRecordingFate());
+        skep = new SimulatedSkep(directory, simulation, pace);
+        writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         watching = true;
-        restarted.clear();
+        restartedHosts.clear();
     }
 
     @AfterEach
     void close() {
-        context.close();
+        simulation.close();
     }
 
     @Test
     void upgrades_the_canary_then_the_workers_and_the_leader_last() throws IOException {
-        write(TOPOLOGY.replace("27.5", "28.5"));
+        writeTopology(TOPOLOGY.replace("27.5", "28.5"));
 
         Left plan = skep.type("plan");
         Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
-                .contains("engine.worker[\\\"foxtrot\\\"], " + "which changes version (the node is drained first and checked afterward)");
+                .contains("engine.worker[\\\"foxtrot\\\"], "
+                        + "which changes version (the node is drained first and checked afterward)");
         assertThat(upgraded.err()).isEmpty();
-        assertThat(upgraded.out()).contains("Drain foxtrot before its engine restarts", "Check foxtrot after its engine restart");
-        assertThat(restarted).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
-        assertThat(belowFloor).isEmpty();
+        assertThat(upgraded.out())
+                .contains("Drain foxtrot before its engine restarts", "Check foxtrot after its engine restart");
+        assertThat(restartedHosts).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
+        assertThat(replicaShortfalls).isEmpty();
         assertThat(availabilities()).containsOnly("active");
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void rolls_out_settings_that_restart_engines_in_the_same_order() throws IOException {
-        write(TOPOLOGY.replace(
+        writeTopology(TOPOLOGY.replace(
                 "{ version = \"27.5\" }", "{\n  version  = \"27.5\"\n  log_opts = { max-size = \"5m\" }\n}"));
 
         Left plan = skep.type("plan");
         Left changed = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
-                .contains("engine.worker[\\\"foxtrot\\\"], which restarts (the node is drained first and checked afterward)");
+                .contains(
+                        "engine.worker[\\\"foxtrot\\\"], which restarts (the node is drained first and checked afterward)");
         assertThat(changed.err()).isEmpty();
-        assertThat(restarted).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
-        assertThat(belowFloor).isEmpty();
+        assertThat(restartedHosts).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
+        assertThat(replicaShortfalls).isEmpty();
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void updates_swarm_settings_only_after_every_node_is_back() throws IOException {
-        write(TOPOLOGY.replace("27.5", "28.5").replace("swarm {\n", "swarm {\n  task_history_limit = 7\n"));
+        writeTopology(TOPOLOGY.replace("27.5", "28.5").replace("swarm {\n", "swarm {\n  task_history_limit = 7\n"));
 
         Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
 
@@ -127,53 +130,53 @@ class UpgradesTest {
                         "Check bravo after its engine restart: done",
                         "Drain charlie before its engine restarts: done",
                         "Update the swarm's settings: done");
-        assertThat(belowFloor).isEmpty();
+        assertThat(replicaShortfalls).isEmpty();
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_failed_canary_stops_the_upgrade_and_the_next_apply_resumes_it() throws IOException {
-        write(TOPOLOGY.replace("27.5", "28.5"));
-        broken.add("foxtrot");
+        writeTopology(TOPOLOGY.replace("27.5", "28.5"));
+        brokenHosts.add("foxtrot");
 
         Left stopped = skep.type("apply", "-auto-approve");
 
         assertThat(stopped.exit()).isNotZero();
         assertThat(stopped.err() + stopped.out()).contains("foxtrot");
-        assertThat(restarted).isEmpty();
+        assertThat(restartedHosts).isEmpty();
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
-        assertThat(belowFloor).isEmpty();
+        assertThat(replicaShortfalls).isEmpty();
 
-        broken.clear();
+        brokenHosts.clear();
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
-        assertThat(restarted).hasSize(7).startsWith("foxtrot");
+        assertThat(restartedHosts).hasSize(7).startsWith("foxtrot");
         assertThat(availabilities()).containsOnly("active");
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_service_that_no_other_node_can_run_stops_every_upgrade_attempt() throws IOException {
-        write(TOPOLOGY.replace("27.5", "28.5").replace("observe = ", "surge = \"none\"\n    observe = "));
-        context.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
+        writeTopology(TOPOLOGY.replace("27.5", "28.5").replace("observe = ", "surge = \"none\"\n    observe = "));
+        simulation.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
 
         Left stopped = skep.type("apply", "-auto-approve");
-        Left again = skep.type("apply", "-auto-approve");
+        Left retry = skep.type("apply", "-auto-approve");
 
         assertThat(stopped.exit()).isNotZero();
         assertThat(stopped.out() + stopped.err()).contains("service web runs 6 of 7 tasks", "The upgrade has stopped");
-        assertThat(again.exit()).isNotZero();
-        assertThat(restarted).isEmpty();
+        assertThat(retry.exit()).isNotZero();
+        assertThat(restartedHosts).isEmpty();
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
 
-        context.swarms().forEach(swarm -> swarm.has(image(swarm)));
+        simulation.swarms().forEach(swarm -> swarm.has(image(swarm)));
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
-        assertThat(restarted).hasSize(7);
+        assertThat(restartedHosts).hasSize(7);
         assertThat(availabilities()).containsOnly("active");
     }
 
     @Test
     void refuses_an_unknown_canary_with_its_location() throws IOException {
-        write(TOPOLOGY.replace("[\"foxtrot\"]", "[\"zulu\"]"));
+        writeTopology(TOPOLOGY.replace("[\"foxtrot\"]", "[\"zulu\"]"));
 
         Left plan = skep.type("plan");
 
@@ -183,17 +186,18 @@ class UpgradesTest {
 
     @Test
     void rejects_a_batch_size_of_zero_with_its_location() throws IOException {
-        write(TOPOLOGY.replace("batch   = 2", "batch   = 0"));
+        writeTopology(TOPOLOGY.replace("batch   = 2", "batch   = 0"));
 
         Left validated = skep.type("validate");
 
         assertThat(validated.exit()).isEqualTo(1);
-        assertThat(validated.err() + validated.out()).contains("upgrade.batch must be between 1 and 10000, but it is 0", "main.hcl line 19");
+        assertThat(validated.err() + validated.out())
+                .contains("upgrade.batch must be between 1 and 10000, but it is 0", "main.hcl line 19");
     }
 
     @Test
     void warns_about_a_version_with_a_known_issue() throws IOException {
-        write(TOPOLOGY.replace("27.5", "28.2"));
+        writeTopology(TOPOLOGY.replace("27.5", "28.2"));
 
         Left validated = skep.type("validate");
 
@@ -204,7 +208,7 @@ class UpgradesTest {
 
     @Test
     void changing_the_upgrade_policy_plans_no_changes() throws IOException {
-        write(TOPOLOGY.replace("batch   = 2", "batch   = 3"));
+        writeTopology(TOPOLOGY.replace("batch   = 2", "batch   = 3"));
 
         assertThat(skep.type("plan").out()).contains("No changes.");
     }
@@ -220,13 +224,13 @@ class UpgradesTest {
     }
 
     private List<String> availabilities() {
-        return context.swarms().stream()
+        return simulation.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .map(node -> node.path("Spec").path("Availability").asString(""))
                 .toList();
     }
 
-    private void write(String text) throws IOException {
+    private void writeTopology(String text) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), text);
     }
 
@@ -234,22 +238,22 @@ class UpgradesTest {
      * Records engine restarts and every moment when fewer tasks run than desired. Fails the engine restart on broken
      * hosts.
      */
-    private final class Watched implements Fate {
+    private final class RestartRecordingFate implements Fate {
 
         @Override
-        public void before(String place, String act) throws RemoteException {
-            if (watching && act.contains("systemctl restart docker")) {
-                if (broken.contains(place)) {
-                    throw new RemoteException(place + ": the engine does not start", false);
+        public void before(String host, String operation) throws RemoteException {
+            if (watching && operation.contains("systemctl restart docker")) {
+                if (brokenHosts.contains(host)) {
+                    throw new RemoteException(host + ": the engine does not start", false);
                 }
-                restarted.add(place);
+                restartedHosts.add(host);
             }
         }
 
         @Override
-        public void after(String place, String act) {
+        public void after(String host, String operation) {
             if (watching) {
-                for (FakeSwarm swarm : context.swarms()) {
+                for (FakeSwarm swarm : simulation.swarms()) {
                     long running = swarm.objects("tasks").stream()
                             .filter(task -> task.path("Status")
                                     .path("State")
@@ -257,7 +261,7 @@ class UpgradesTest {
                                     .equals("running"))
                             .count();
                     if (running < 7) {
-                        belowFloor.add(running + " after " + act + " on " + place);
+                        replicaShortfalls.add(running + " after " + operation + " on " + host);
                     }
                 }
             }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a cluster volume together with the service that mounts it. */
 class VolumesTest {
 
-    private static final String SHOP = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             host "m" {
               driver "simulated" {}
@@ -41,15 +41,15 @@ class VolumesTest {
 
     @Test
     void creates_a_volume_before_its_service_and_destroys_it_afterward() throws IOException {
-        SimulatedSkep here = new SimulatedSkep(directory, new FakePace());
-        Files.writeString(directory.resolve("main.hcl"), SHOP);
+        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
 
-        assertThat(here.type("plan").out()).contains("volume.data will be created", "service.db will be created");
-        Left applied = here.type("apply", "-auto-approve");
+        assertThat(skep.type("plan").out()).contains("volume.data will be created", "service.db will be created");
+        Left applied = skep.type("apply", "-auto-approve");
 
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(applied.out()).containsSubsequence("volume.data:", "Create service db: done");
-        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
-        assertThat(here.type("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
+        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.type("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
     }
 }

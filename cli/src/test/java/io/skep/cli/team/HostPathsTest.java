@@ -59,11 +59,11 @@ class HostPathsTest {
         BackendStateStore store = new LocalStateStore(teammate.file(""), new ResourceTypes(List.of()), new FakePace());
         State before = store.load().orElseThrow();
         State after = before;
-        for (ResourceState each : before.resources().values().stream()
-                .filter(one -> one.address().kind().equals("host"))
+        for (ResourceState host : before.resources().values().stream()
+                .filter(resource -> resource.address().kind().equals("host"))
                 .toList()) {
-            after = after.with(each.mergeOutputs(LocalPaths.map(
-                    each.outputs(),
+            after = after.with(host.mergeOutputs(LocalPaths.map(
+                    host.outputs(),
                     path -> Path.of("/home/eve/shop")
                             .resolve(path.replace("~", "/home/eve"))
                             .normalize()
@@ -107,9 +107,9 @@ class HostPathsTest {
         storeAbsolutePaths(ann);
 
         ann.run("plan", "-detailed-exitcode", "-refresh=false");
-        String listed = ann.run("machine", "inspect", "web").out();
+        String inspection = ann.run("machine", "inspect", "web").out();
 
-        assertThat(listed).contains(root.resolve("id").toString());
+        assertThat(inspection).contains(root.resolve("id").toString());
         assertThat(sshConfig(ann)).doesNotContain("/home/eve");
         assertThat(ann.run("state", "pull").out()).doesNotContain("/home/eve");
     }

@@ -10,7 +10,8 @@ class TerminalTest {
 
     @Test
     void a_terminal_supports_color_and_redrawing() {
-        assertThat(Terminal.fromEnvironment(XTERM, true, true, false)).isEqualTo(new Terminal(true, true, AnsiStyle.COLORED));
+        assertThat(Terminal.fromEnvironment(XTERM, true, true, false))
+                .isEqualTo(new Terminal(true, true, AnsiStyle.COLORED));
     }
 
     @Test
@@ -24,8 +25,10 @@ class TerminalTest {
 
     @Test
     void pipes_dumb_terminals_and_ci_get_plain_output() {
-        assertThat(Terminal.fromEnvironment(XTERM, true, false, false)).isEqualTo(new Terminal(false, true, AnsiStyle.PLAIN));
-        assertThat(Terminal.fromEnvironment(Map.of("TERM", "dumb"), true, true, false).interactiveOutput())
+        assertThat(Terminal.fromEnvironment(XTERM, true, false, false))
+                .isEqualTo(new Terminal(false, true, AnsiStyle.PLAIN));
+        assertThat(Terminal.fromEnvironment(Map.of("TERM", "dumb"), true, true, false)
+                        .interactiveOutput())
                 .isFalse();
         assertThat(Terminal.fromEnvironment(Map.of("TERM", "xterm", "CI", "true"), true, true, false)
                         .interactiveOutput())

@@ -96,7 +96,9 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        assertThat(result.err()).containsIgnoringWhitespaces("Expected failure before apply",
+        assertThat(result.err())
+                .containsIgnoringWhitespaces(
+                        "Expected failure before apply",
                         "var.workers failed as expected during variable validation, so nothing was applied.",
                         "Set command = plan in this run.");
         assertThat(result.exit()).isEqualTo(1);

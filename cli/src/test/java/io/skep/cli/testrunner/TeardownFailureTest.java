@@ -52,7 +52,9 @@ class TeardownFailureTest {
         reportFailedTeardown(new HumanTestReporter(new PrintWriter(out), new PrintWriter(err), AnsiStyle.PLAIN, false));
 
         assertThat(err.toString())
-                .contains("Error: Destroy failed", "These resources were not destroyed after a.skeptest.hcl:\n  - host.web\n");
+                .contains(
+                        "Error: Destroy failed",
+                        "These resources were not destroyed after a.skeptest.hcl:\n  - host.web\n");
         assertThat(out.toString()).contains("a.skeptest.hcl... fail", "Failure! 1 passed, 0 failed.");
     }
 
@@ -71,7 +73,8 @@ class TeardownFailureTest {
 
     @Test
     void junit_report_lists_the_remaining_resources() throws IOException {
-        reportFailedTeardown(new CompositeTestReporter(List.of(new JunitTestReporter(directory.resolve("report.xml")))));
+        reportFailedTeardown(
+                new CompositeTestReporter(List.of(new JunitTestReporter(directory.resolve("report.xml")))));
 
         assertThat(Files.readString(directory.resolve("report.xml")))
                 .contains("<system-err>Error: Destroy failed", "Not destroyed: [host.web]");

@@ -47,7 +47,8 @@ class AuditViewTest {
 
     @Test
     void passes_only_if_every_host_is_reachable_and_has_no_failures() {
-        HostAudit passing = new HostAudit(List.of(new HostAudit.Entry(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
+        HostAudit passing =
+                new HostAudit(List.of(new HostAudit.Entry(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
         HostResult gamma = new HostResult("gamma", Optional.of(passing), "");
 
         assertThat(new AuditView(List.of(gamma), false).passes()).isTrue();

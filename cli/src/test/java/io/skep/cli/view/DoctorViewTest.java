@@ -31,7 +31,9 @@ class DoctorViewTest {
     private static final DoctorView VIEW = new DoctorView(
             new TreeMap<>(Map.of("a", INSPECTION, "b", INSPECTION)),
             List.of(GOSSIP),
-            List.of(new PortProbeResult("a", "b", GOSSIP, PortProbeResult.State.BLOCKED), new PortProbeResult("b", "a", GOSSIP, PortProbeResult.State.OPEN)),
+            List.of(
+                    new PortProbeResult("a", "b", GOSSIP, PortProbeResult.State.BLOCKED),
+                    new PortProbeResult("b", "a", GOSSIP, PortProbeResult.State.OPEN)),
             List.of(new Finding(true, "port", "b", "7946/udp is not reached from a", "Open it")),
             List.of());
 

@@ -69,7 +69,8 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
     List<JsonNode> list(String path, String field) throws RemoteException, InterruptedException {
         List<JsonNode> items = new ArrayList<>();
         for (int page = 1; ; page++) {
-            JsonNode response = get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE + "&page=" + page);
+            JsonNode response =
+                    get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE + "&page=" + page);
             if (!response.path(field).isArray()) {
                 throw new RemoteException("DigitalOcean's response to " + path + " has no " + field + " list", false);
             }
@@ -82,9 +83,9 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
 
     private JsonNode send(String method, String path, @Nullable Object body)
             throws RemoteException, InterruptedException {
-        String token = token().orElseThrow(
-                        () -> new UserError(
-                                "The digitalocean driver requires DIGITALOCEAN_TOKEN, which is not set. Create a token under API" + " in the control panel, then run `export DIGITALOCEAN_TOKEN=...`."));
+        String token = token().orElseThrow(() -> new UserError(
+                "The digitalocean driver requires DIGITALOCEAN_TOKEN, which is not set. Create a token under API"
+                        + " in the control panel, then run `export DIGITALOCEAN_TOKEN=...`."));
         String url = environment.getOrDefault("DIGITALOCEAN_API_URL", "https://api.digitalocean.com");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v2" + path))
                 .timeout(REQUEST_TIMEOUT)
@@ -105,7 +106,8 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
         return parseResponse(response, requestLine);
     }
 
-    private static JsonNode parseResponse(HttpResponse<byte[]> response, String requestLine) throws DigitalOceanApiException {
+    private static JsonNode parseResponse(HttpResponse<byte[]> response, String requestLine)
+            throws DigitalOceanApiException {
         JsonNode content;
         try {
             content = response.body().length == 0
@@ -113,7 +115,9 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
                     : JsonMapper.shared().readTree(response.body());
         } catch (JacksonException e) {
             throw new DigitalOceanApiException(
-                    Math.max(response.statusCode(), 500), "", "The response to " + requestLine + " is not JSON, so it did not come from the DigitalOcean API");
+                    Math.max(response.statusCode(), 500),
+                    "",
+                    "The response to " + requestLine + " is not JSON, so it did not come from the DigitalOcean API");
         }
         int status = response.statusCode();
         if (status < 300) {
@@ -126,7 +130,8 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
                 switch (status) {
                     case 401 -> "DigitalOcean rejected DIGITALOCEAN_TOKEN: " + apiMessage;
                     case 403 -> "The DigitalOcean token does not allow " + requestLine + ": " + apiMessage;
-                    case 429 -> "DigitalOcean is rate limiting this account: " + apiMessage + ". Run the command again later";
+                    case 429 ->
+                        "DigitalOcean is rate limiting this account: " + apiMessage + ". Run the command again later";
                     default -> "DigitalOcean rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
                 });
     }

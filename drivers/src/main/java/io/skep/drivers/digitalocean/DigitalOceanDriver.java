@@ -101,7 +101,10 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         DropletSettings settings = new DropletSettings(site.settings());
         Optional<Droplet> existing = droplets.find(tag);
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + loginKey(site).file() + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from "
+                    + loginKey(site).file()
+                    + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with"
+                    + " `skep apply -replace='" + tag.address() + "'`.");
         }
         // The lock keeps a concurrent destroy of the last host from removing the shared resources in between.
         synchronized (this) {
@@ -171,7 +174,8 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
     }
 
     private void ensureTag(String name) throws RemoteException, InterruptedException {
-        IdempotentCreate.findOrCreate(() -> client.find("/tags/" + name), () -> client.post("/tags", Map.of("name", name)));
+        IdempotentCreate.findOrCreate(
+                () -> client.find("/tags/" + name), () -> client.post("/tags", Map.of("name", name)));
     }
 
     private boolean tagExists(String name) throws RemoteException, InterruptedException {

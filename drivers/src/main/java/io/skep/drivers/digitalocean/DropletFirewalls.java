@@ -63,7 +63,8 @@ record DropletFirewalls(DigitalOceanClient client) {
     }
 
     private void ensure(Map<String, Object> desired, String tag) throws RemoteException, InterruptedException {
-        IdempotentCreate.findOrCreate(() -> find(tag), () -> client.post("/firewalls", desired).path("firewall"));
+        IdempotentCreate.findOrCreate(
+                () -> find(tag), () -> client.post("/firewalls", desired).path("firewall"));
     }
 
     /** Returns skep's firewall for a tag. Ignores firewalls that the user has attached to the same tag. */
@@ -83,7 +84,8 @@ record DropletFirewalls(DigitalOceanClient client) {
         }
     }
 
-    private static Map<String, Object> rule(String protocol, String ports, String peerField, Map<String, Object> peers) {
+    private static Map<String, Object> rule(
+            String protocol, String ports, String peerField, Map<String, Object> peers) {
         return Map.of("protocol", protocol, "ports", ports, peerField, peers);
     }
 

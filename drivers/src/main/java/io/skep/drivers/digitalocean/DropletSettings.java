@@ -57,8 +57,12 @@ record DropletSettings(Entries entries) {
                             "user_data",
                             new Type.Text(),
                             "A cloud-config or script for the first boot, in addition to skep's own."),
-                    optional("tags", STRING_LIST, "Tags, in addition to skep's own.").replacing(),
-                    required("ssh_from", STRING_LIST, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
+                    optional("tags", STRING_LIST, "Tags, in addition to skep's own.")
+                            .replacing(),
+                    required(
+                            "ssh_from",
+                            STRING_LIST,
+                            "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
                     optional(
                             "open_ports",
                             STRING_LIST,
@@ -106,11 +110,13 @@ record DropletSettings(Entries entries) {
     static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (settings.get("ssh_from") instanceof Value.Items(List<Value> sources) && sources.isEmpty()) {
-            problems.add("No address is allowed to connect by SSH. Add a range, such as ssh_from = [\"198.51.100.7/32\"].");
+            problems.add(
+                    "No address is allowed to connect by SSH. Add a range, such as ssh_from = [\"198.51.100.7/32\"].");
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!PORTS.matcher(port).matches()) {
-                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
+                problems.add("open_ports: \"" + port
+                        + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
         return problems;

@@ -39,7 +39,9 @@ final class DropletTags {
     /** Returns the host that a Droplet's tags identify, if any. */
     static Optional<HostTag> parseHostTag(Collection<String> tags) {
         for (String tag : tags) {
-            String[] parts = tag.startsWith(HOST_PREFIX) ? tag.substring(HOST_PREFIX.length()).split(":", 4) : new String[0];
+            String[] parts = tag.startsWith(HOST_PREFIX)
+                    ? tag.substring(HOST_PREFIX.length()).split(":", 4)
+                    : new String[0];
             if (parts.length == 4) {
                 Ownership owner = new Ownership(decode(parts[0]), decode(parts[1]));
                 return Optional.of(new HostTag(owner, Address.parse(decode(parts[2])), decode(parts[3])));
@@ -64,14 +66,17 @@ final class DropletTags {
 
     /** Restores the OpenSSH public key that {@link #hostKeyTag} encoded, without its comment. */
     static Optional<String> parseHostKey(Collection<String> tags) {
-        return tags.stream().filter(tag -> tag.startsWith(KEY_PREFIX)).findFirst().map(tag -> {
-            ByteArrayOutputStream blob = new ByteArrayOutputStream();
-            blob.writeBytes(new byte[] {0, 0, 0, 11});
-            blob.writeBytes("ssh-ed25519".getBytes(StandardCharsets.US_ASCII));
-            blob.writeBytes(new byte[] {0, 0, 0, KEY_LENGTH});
-            blob.writeBytes(HexFormat.of().parseHex(tag.substring(tag.lastIndexOf(':') + 1)));
-            return "ssh-ed25519 " + Base64.getEncoder().encodeToString(blob.toByteArray());
-        });
+        return tags.stream()
+                .filter(tag -> tag.startsWith(KEY_PREFIX))
+                .findFirst()
+                .map(tag -> {
+                    ByteArrayOutputStream blob = new ByteArrayOutputStream();
+                    blob.writeBytes(new byte[] {0, 0, 0, 11});
+                    blob.writeBytes("ssh-ed25519".getBytes(StandardCharsets.US_ASCII));
+                    blob.writeBytes(new byte[] {0, 0, 0, KEY_LENGTH});
+                    blob.writeBytes(HexFormat.of().parseHex(tag.substring(tag.lastIndexOf(':') + 1)));
+                    return "ssh-ed25519 " + Base64.getEncoder().encodeToString(blob.toByteArray());
+                });
     }
 
     private static String encode(String text) {

@@ -37,7 +37,13 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
         String name = nameOf(tag);
         for (Droplet droplet : findByName(name)) {
             if (!droplet.tags().contains(DropletTags.of(tag))) {
-                throw new ForeignHost("A Droplet named " + name + " (" + droplet.id() + ") already exists, and " + DropletTags.parseHostTag(droplet.tags()).map(other -> "it belongs to " + other.address() + " of topology \"" + other.owner().topology() + "\" with lineage " + other.owner().lineage()).orElse("skep did not create it") + ". Remove it with `doctl compute droplet delete " + droplet.id() + "`, or rename this host.");
+                throw new ForeignHost("A Droplet named " + name + " (" + droplet.id() + ") already exists, and "
+                        + DropletTags.parseHostTag(droplet.tags())
+                                .map(other -> "it belongs to " + other.address() + " of topology \""
+                                        + other.owner().topology() + "\" with lineage "
+                                        + other.owner().lineage())
+                                .orElse("skep did not create it")
+                        + ". Remove it with `doctl compute droplet delete " + droplet.id() + "`, or rename this host.");
             }
         }
         return findByTag(DropletTags.of(tag)).stream().findFirst();
@@ -67,7 +73,8 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
         CloudInit cloudInit = new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey);
         Ownership owner = tag.owner();
         List<String> tags = new ArrayList<>(Values.textsOf(settings.entries(), "tags"));
-        tags.addAll(List.of(DropletTags.of(owner), DropletTags.of(tag), DropletTags.hostKeyTag(tag, hostKey.publicLine())));
+        tags.addAll(
+                List.of(DropletTags.of(owner), DropletTags.of(tag), DropletTags.hostKeyTag(tag, hostKey.publicLine())));
         TreeMap<String, Object> request = new TreeMap<>(Map.of(
                 "name", nameOf(tag),
                 "region", settings.text("region", ""),
@@ -87,13 +94,13 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
         } catch (DigitalOceanApiException e) {
             // DigitalOcean has no error code for this, so match the message.
             if (e.apiMessage().contains(LIMIT_MESSAGE)) {
-                throw new CapacityException(
-                        new CapacityShortage(
-                                settings.size(),
-                                "this account",
-                                LIMIT_MESSAGE,
-                                e.apiMessage(),
-                                "Request a higher limit under Settings in the DigitalOcean control panel," + " or destroy resources that you no longer need."));
+                throw new CapacityException(new CapacityShortage(
+                        settings.size(),
+                        "this account",
+                        LIMIT_MESSAGE,
+                        e.apiMessage(),
+                        "Request a higher limit under Settings in the DigitalOcean control panel,"
+                                + " or destroy resources that you no longer need."));
             }
             throw e;
         }
@@ -113,8 +120,8 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
                 started = true;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.stillOpen(
-                "The Droplet of host " + tag.name() + " is not running yet. Run `skep apply` again to continue waiting");
+        throw RemoteException.stillOpen("The Droplet of host " + tag.name()
+                + " is not running yet. Run `skep apply` again to continue waiting");
     }
 
     /** Shuts a Droplet down gracefully and waits until it is off. */
@@ -123,7 +130,9 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
             client.post("/droplets/" + droplet.id() + "/actions", Map.of("type", "shutdown"));
         }
         if (!polling.await(() -> !read(droplet.id()).isRunning())) {
-            throw RemoteException.stillOpen("The Droplet of host " + tag.name() + " did not shut down. To force it off, run `doctl compute droplet-action power-off " + droplet.id() + "`");
+            throw RemoteException.stillOpen("The Droplet of host " + tag.name()
+                    + " did not shut down. To force it off, run `doctl compute droplet-action power-off " + droplet.id()
+                    + "`");
         }
     }
 
@@ -134,8 +143,8 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
     void delete(HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
         client.delete("/droplets/" + droplet.id());
         if (!polling.await(() -> client.find("/droplets/" + droplet.id()).isEmpty())) {
-            throw RemoteException.stillOpen(
-                    "The Droplet of host " + tag.name() + " is still being deleted. Run the command again to continue waiting");
+            throw RemoteException.stillOpen("The Droplet of host " + tag.name()
+                    + " is still being deleted. Run the command again to continue waiting");
         }
     }
 }

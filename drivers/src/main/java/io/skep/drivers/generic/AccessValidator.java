@@ -48,16 +48,19 @@ final class AccessValidator {
                 .filter(key -> isSet(settings, key))
                 .toList();
         if (trustSettings.size() > 1) {
-            problems.add(prefix + "Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets " + String.join(" and ", trustSettings) + ".");
+            problems.add(
+                    prefix + "Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets "
+                            + String.join(" and ", trustSettings) + ".");
         }
         Values.textOf(settings, "host_fingerprint")
                 .filter(text -> !FINGERPRINT.matcher(text).matches())
-                .ifPresent(text -> problems.add(prefix + "host_fingerprint \"" + text + "\" is not a SHA256 fingerprint. Run `ssh-keygen -l -f FILE` to print one."));
+                .ifPresent(text -> problems.add(prefix + "host_fingerprint \"" + text
+                        + "\" is not a SHA256 fingerprint. Run `ssh-keygen -l -f FILE` to print one."));
         Values.textOf(settings, "host_key")
                 .filter(text -> !KEY_LINE.matcher(text).matches())
-                .ifPresent(
-                        text -> problems.add(
-                                prefix + "host_key \"" + text + "\" is not a public key. Get it with `ssh-keyscan` or from" + " /etc/ssh/ssh_host_ed25519_key.pub on the host."));
+                .ifPresent(text -> problems.add(
+                        prefix + "host_key \"" + text + "\" is not a public key. Get it with `ssh-keyscan` or from"
+                                + " /etc/ssh/ssh_host_ed25519_key.pub on the host."));
         for (String secret : List.of("passphrase", "password", "sudo_password")) {
             if (settings.get(secret) instanceof Value.Text) {
                 problems.add(prefix + secret + " is in plain text. Use a variable with sensitive = true.");
@@ -94,10 +97,11 @@ final class AccessValidator {
     private void checkJump(Entries jump, String prefix, boolean isFirst) {
         boolean hasHost = isSet(jump, "host");
         if (hasHost == isSet(jump, "address")) {
-            problems.add(prefix + (hasHost ? "host and address are both set" : "neither host nor address is set") + ". Set host to another host of the topology, or address to any other machine.");
+            problems.add(prefix + (hasHost ? "host and address are both set" : "neither host nor address is set")
+                    + ". Set host to another host of the topology, or address to any other machine.");
         } else if (hasHost && !isFirst) {
-            problems.add(
-                    prefix + "only the first jump block can set host, because a host of the topology has its own route.");
+            problems.add(prefix
+                    + "only the first jump block can set host, because a host of the topology has its own route.");
         }
     }
 

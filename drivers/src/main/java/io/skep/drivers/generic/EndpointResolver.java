@@ -38,7 +38,8 @@ record EndpointResolver(Site site) {
                 Optional<Jump> current = Values.textOf(jump, "host")
                         .<Jump>map(text -> new Jump.OfTopology(resourceAddress(text)))
                         .or(() -> Values.textOf(jump, "address")
-                                .map(address -> new Jump.Machine(address, jumpEndpoint(previous, jump, address, host))));
+                                .map(address ->
+                                        new Jump.Machine(address, jumpEndpoint(previous, jump, address, host))));
                 route = current.or(() -> previous);
             }
         }
@@ -100,7 +101,8 @@ record EndpointResolver(Site site) {
 
     private HostTrust trust(Entries settings) {
         Optional<HostTrust> key = Values.textOf(settings, "host_key").map(HostTrust.PublicKey::new);
-        Optional<HostTrust> fingerprint = Values.textOf(settings, "host_fingerprint").map(HostTrust.Fingerprint::new);
+        Optional<HostTrust> fingerprint =
+                Values.textOf(settings, "host_fingerprint").map(HostTrust.Fingerprint::new);
         return key.or(() -> fingerprint)
                 .orElseGet(() -> new HostTrust.KnownHosts(
                         site.path(Values.textOf(settings, "known_hosts").orElse(DEFAULT_KNOWN_HOSTS))));

@@ -50,7 +50,9 @@ public final class GenericDriver implements Driver {
         if (file.isPresent()) {
             LocalUser localUser = LocalUser.current(beside.environment());
             String configuredPath = file.get();
-            Path path = configuredPath.startsWith("~/") ? localUser.home().resolve(configuredPath.substring(2)) : beside.path(configuredPath);
+            Path path = configuredPath.startsWith("~/")
+                    ? localUser.home().resolve(configuredPath.substring(2))
+                    : beside.path(configuredPath);
             return new SshConfigDefaults(path, localUser).applyTo(settings);
         }
         Entries withPort =
@@ -66,7 +68,8 @@ public final class GenericDriver implements Driver {
     @Override
     public Optional<Found> find(Site site, HostTag tag) {
         if (!OpaqueValues.origins(List.of(site.settings().get("jump"))).isEmpty()) {
-            return Optional.empty(); // The jump host is not known yet, and a direct connection would go to the wrong place.
+            return Optional
+                    .empty(); // The jump host is not known yet, and a direct connection would go to the wrong place.
         }
         return Values.textOf(site.settings(), "address")
                 .map(address -> new Found(
@@ -104,7 +107,8 @@ public final class GenericDriver implements Driver {
     @Override
     public Found create(Site site, HostTag tag) {
         return find(site, tag)
-                .orElseThrow(() -> new UserError("Host " + tag.name() + " has no address. Add driver \"generic\" " + "{ address = \"...\" } to " + tag.address() + "."));
+                .orElseThrow(() -> new UserError("Host " + tag.name() + " has no address. Add driver \"generic\" "
+                        + "{ address = \"...\" } to " + tag.address() + "."));
     }
 
     @Override

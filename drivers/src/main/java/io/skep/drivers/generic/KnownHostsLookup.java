@@ -39,7 +39,9 @@ record KnownHostsLookup(SshHostConfig host) {
                 .filter(line -> line.marker() == Marker.HOST && !revoked.contains(line.key()))
                 .map(line -> line.type() + " " + line.key())
                 .findFirst()
-                .orElseThrow(() -> new UserError(host.location("hostkeyalias").orElse(alias) + ": no known_hosts file has a key for the HostKeyAlias " + alias + ". Connect once with ssh, or set host_key in the driver block"));
+                .orElseThrow(() -> new UserError(host.location("hostkeyalias").orElse(alias)
+                        + ": no known_hosts file has a key for the HostKeyAlias " + alias
+                        + ". Connect once with ssh, or set host_key in the driver block"));
     }
 
     private static List<String> keys(Map<Path, List<Line>> files, Predicate<Line> predicate) {

@@ -85,14 +85,18 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
         KnownHostsLookup lookup = new KnownHostsLookup(config);
         if (config.hostKeyAlias().isPresent()) {
             return settings.with(
-                    "host_key", Values.text(lookup.keyForAlias(config.hostKeyAlias().get())));
+                    "host_key",
+                    Values.text(lookup.keyForAlias(config.hostKeyAlias().get())));
         }
         Optional<Path> knownHostsFile = lookup.findFile();
         boolean isDefaultFile = config.knownHosts().isEmpty()
                 && knownHostsFile.equals(Optional.of(localUser.home().resolve(".ssh/known_hosts")));
         return isDefaultFile
                 ? settings
-                : withDefault(settings, "known_hosts", knownHostsFile.map(this::pathValue).or(() -> firstExisting(config.knownHosts())));
+                : withDefault(
+                        settings,
+                        "known_hosts",
+                        knownHostsFile.map(this::pathValue).or(() -> firstExisting(config.knownHosts())));
     }
 
     /**
@@ -112,7 +116,8 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
             result = withDefault(
                     result,
                     "extra_keys",
-                    Optional.of(new Items(keys.stream().skip(1).map(this::pathValue).toList())));
+                    Optional.of(
+                            new Items(keys.stream().skip(1).map(this::pathValue).toList())));
         }
         if (!keys.isEmpty() && config.identitiesOnly()) {
             result = withDefault(result, "identities_only", Optional.of(Values.bool(true)));
@@ -134,7 +139,8 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
 
     /** Formats a path, with a tilde for the home directory so that different users get identical plans. */
     private Value pathValue(Path path) {
-        return Values.text(path.startsWith(localUser.home()) ? "~/" + localUser.home().relativize(path) : path.toString());
+        return Values.text(
+                path.startsWith(localUser.home()) ? "~/" + localUser.home().relativize(path) : path.toString());
     }
 
     private static Entries withDefault(Entries settings, String key, Optional<? extends Value> value) {

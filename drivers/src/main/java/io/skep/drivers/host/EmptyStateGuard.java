@@ -26,7 +26,8 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
 
     /** Fails if hosts are tagged with this topology's name. Returns warnings about resources whose driver cannot list them. */
     public List<Diagnostic> check(Plan plan) throws InterruptedException {
-        State empty = OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
+        State empty =
+                OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
         Set<String> drivers = topology.resources().values().stream()
                 .flatMap(resource -> resource.address().kind().equals("host")
                         ? Values.textOf(resource.spec(), "driver").stream()
@@ -64,7 +65,8 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
                         .map(host -> "\n  " + host.tagged().tag().address() + " (lineage " + host.lineage() + ")")
                         .collect(Collectors.joining())
                 + "\nNothing was destroyed. Check that the backend and the workspace are the right ones. If their state was lost, restore it with `"
-                + program + " recover -lineage=" + lineage + "`, or destroy them with `" + program + " orphans -destroy="
+                + program + " recover -lineage=" + lineage + "`, or destroy them with `" + program
+                + " orphans -destroy="
                 + lineage + "`.";
     }
 }

@@ -102,8 +102,7 @@ public final class HostPaths {
     private static Entries overlayPaths(Entries stored, Entries configured, Map<String, String> replacements) {
         Entries result = stored;
         for (String name : LocalPaths.PATH_ATTRIBUTES) {
-            if (stored.get(name) instanceof Text(String before)
-                    && configured.get(name) instanceof Text(String after)) {
+            if (stored.get(name) instanceof Text(String before) && configured.get(name) instanceof Text(String after)) {
                 replacements.putIfAbsent(before, after);
                 result = result.with(name, Values.text(after));
             }

@@ -58,7 +58,8 @@ record HostSpec(String driver, String name, Entries settings) {
         Entries access = target.desired()
                 .filter(desired -> desired.get("driver").equals(stored.get("driver")))
                 .map(desired -> Values.entriesOf(desired, "access"))
-                .filter(desired -> OpaqueValues.origins(desired.entries().values()).isEmpty())
+                .filter(desired ->
+                        OpaqueValues.origins(desired.entries().values()).isEmpty())
                 .orElseGet(() -> Values.entriesOf(stored, "access"));
         return Values.entriesOf(stored, "settings").overlaidWith(access);
     }

@@ -86,7 +86,10 @@ public final class HostType implements ResourceType {
                 ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
         return new Resource(
-                block.address(), spec.toEntries(true), hostDependencies(block), block.range().toString());
+                block.address(),
+                spec.toEntries(true),
+                hostDependencies(block),
+                block.range().toString());
     }
 
     private static Entries completeSettings(EvaluatedBlock block, String driver, Entries configured) {
@@ -97,7 +100,8 @@ public final class HostType implements ResourceType {
                             settings, new LocalPaths(block.files().path("."))::toPortable)
                     : settings;
         } catch (UserError e) {
-            block.diagnostics().error("Invalid driver settings", block.address() + ": " + e.getMessage(), block.range());
+            block.diagnostics()
+                    .error("Invalid driver settings", block.address() + ": " + e.getMessage(), block.range());
             return configured;
         }
     }
@@ -143,10 +147,12 @@ public final class HostType implements ResourceType {
             Driver driver = Drivers.named(spec.driver());
             Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             Optional<Found> host = driver.find(site, tag);
-            Optional<String> missing = host.flatMap(Found::endpoint).flatMap(endpoint -> findMissingJumpHost(context, endpoint));
+            Optional<String> missing =
+                    host.flatMap(Found::endpoint).flatMap(endpoint -> findMissingJumpHost(context, endpoint));
             if (missing.isPresent()) {
                 return target.stored().isPresent()
-                        ? new Observed.Unreachable("Host " + spec.name() + " is reached through " + missing.get() + ", which does not exist")
+                        ? new Observed.Unreachable("Host " + spec.name() + " is reached through " + missing.get()
+                                + ", which does not exist")
                         : new Observed.Absent();
             }
             return host.isPresent()
@@ -173,7 +179,8 @@ public final class HostType implements ResourceType {
     }
 
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         HostSpec spec = HostSpec.of(target.address(), target.spec());
         HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
         try {
@@ -202,9 +209,11 @@ public final class HostType implements ResourceType {
     @Override
     public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
         TaggedHosts tagged = TaggedHosts.of(context);
-        List<OwnedResource> owned = tagged.hosts().stream().map(TaggedHosts.Host::toOwnedResource).toList();
+        List<OwnedResource> owned =
+                tagged.hosts().stream().map(TaggedHosts.Host::toOwnedResource).toList();
         if (!tagged.failures().isEmpty()) {
-            throw new PartialListException(owned, String.join("; ", tagged.failures().values()));
+            throw new PartialListException(
+                    owned, String.join("; ", tagged.failures().values()));
         }
         return owned;
     }
@@ -219,7 +228,8 @@ public final class HostType implements ResourceType {
      * the create step runs again and adds it.
      */
     private static Observed present(Site site, HostSpec spec, Found host, boolean inState, Entries storedOutputs) {
-        HostSpec observed = new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
+        HostSpec observed =
+                new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
         // A missing key says nothing about the host, so it is not drift. MissingKeys refuses the plan.
         boolean ready = host.ready()
                 || (host.endpoint().isPresent()

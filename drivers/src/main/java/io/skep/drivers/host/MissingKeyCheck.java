@@ -57,8 +57,9 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
                         + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.");
             }
         } else if (generated.isPresent() && willRemain(host, change)) {
-            throw new UserError("Cannot log in to " + host.address() + ": " + GeneratedKeys.missingKeyMessage(generated.get())
-                    + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
+            throw new UserError(
+                    "Cannot log in to " + host.address() + ": " + GeneratedKeys.missingKeyMessage(generated.get())
+                            + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
         }
     }
 
@@ -75,6 +76,8 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
         boolean hasOtherCredentials = hasAgent
                 || Stream.of("agent", "password", LocalPaths.EXTRA_KEYS)
                         .anyMatch(name -> !(outputs.get(name) instanceof Value.Nothing));
-        return Values.textOf(outputs, "key").map(paths::resolve).filter(key -> !hasOtherCredentials && Files.notExists(key));
+        return Values.textOf(outputs, "key")
+                .map(paths::resolve)
+                .filter(key -> !hasOtherCredentials && Files.notExists(key));
     }
 }

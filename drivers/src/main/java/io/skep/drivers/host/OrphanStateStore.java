@@ -26,8 +26,8 @@ public record OrphanStateStore(State state) implements StateStore {
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
         for (TaggedHosts.Host host : hosts) {
             OwnedResource owned = host.toOwnedResource();
-            state = state.with(
-                    new ResourceState(owned.address(), owned.spec(), owned.outputs(), new TreeSet<>(), ResourceStatus.SETTLED, 0));
+            state = state.with(new ResourceState(
+                    owned.address(), owned.spec(), owned.outputs(), new TreeSet<>(), ResourceStatus.SETTLED, 0));
         }
         return new OrphanStateStore(state);
     }

@@ -17,7 +17,12 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Locale;
 
 /** Powers a host in the state off or on at the user's request. It never recreates a host that no longer exists. */
-public record PowerHost(Address address, String driver, String name, Entries settings, @JsonProperty("wanted") Power desired) implements Step {
+public record PowerHost(
+        Address address,
+        String driver,
+        String name,
+        Entries settings,
+        @JsonProperty("wanted") Power desired) implements Step {
 
     /**
      * Returns the step for a host's stored spec.
@@ -26,8 +31,14 @@ public record PowerHost(Address address, String driver, String name, Entries set
      */
     public static PowerHost of(Address address, Entries storedSpec, Power desired) {
         HostSpec spec = HostSpec.of(address, storedSpec);
-        if (!powerControl(spec.driver(), spec.name()).supportedPowerStates(spec.settings()).contains(desired)) {
-            throw new UserError("Host " + spec.name() + " cannot be " + (desired == Power.OFF ? "stopped" : desired.name().toLowerCase(Locale.ROOT)) + ": the " + spec.driver() + " driver does not support that for this host. To move its tasks to other nodes, run `skep drain " + spec.name() + "`.");
+        if (!powerControl(spec.driver(), spec.name())
+                .supportedPowerStates(spec.settings())
+                .contains(desired)) {
+            throw new UserError("Host " + spec.name() + " cannot be "
+                    + (desired == Power.OFF ? "stopped" : desired.name().toLowerCase(Locale.ROOT)) + ": the "
+                    + spec.driver()
+                    + " driver does not support that for this host. To move its tasks to other nodes, run `skep drain "
+                    + spec.name() + "`.");
         }
         return new PowerHost(address, spec.driver(), spec.name(), spec.settings(), desired);
     }
@@ -36,7 +47,9 @@ public record PowerHost(Address address, String driver, String name, Entries set
         if (Drivers.named(driver) instanceof PowerControl powerControl) {
             return powerControl;
         }
-        throw new UserError("skep cannot power host " + name + " off or on: the " + driver + " driver does not support it. Use the tools that manage the machine. Run `skep drain " + name + "` before you power it off, and `skep activate " + name + "` after it is back on.");
+        throw new UserError("skep cannot power host " + name + " off or on: the " + driver
+                + " driver does not support it. Use the tools that manage the machine. Run `skep drain " + name
+                + "` before you power it off, and `skep activate " + name + "` after it is back on.");
     }
 
     @Override
@@ -58,7 +71,8 @@ public record PowerHost(Address address, String driver, String name, Entries set
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         HostTag tag = new HostTag(context.ownership(), address, name);
         // Leave secrets unresolved, as DestroyHost does: this step does not need them.
-        Site site = new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
+        Site site = new Site(
+                context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
         Driver hostDriver = Drivers.named(driver);
         if (hostDriver.find(site, tag).isEmpty()) {
             throw new UserError("Host " + name + " no longer exists. Run `skep apply` to recreate it.");
@@ -71,7 +85,8 @@ public record PowerHost(Address address, String driver, String name, Entries set
     }
 
     private Found requireReady(Driver hostDriver, Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return hostDriver.find(site, tag)
+        return hostDriver
+                .find(site, tag)
                 .filter(Found::ready)
                 .orElseThrow(() -> new RemoteException("Host " + name + " was started but is not ready", true));
     }

@@ -63,7 +63,8 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> failures, 
                 continue;
             }
             List<String> errors = new ArrayList<>();
-            Site site = new Site(context.ownership(), context.directory(), context.dataDirectory(), Entries.NONE, errors::add);
+            Site site = new Site(
+                    context.ownership(), context.directory(), context.dataDirectory(), Entries.NONE, errors::add);
             try {
                 for (Tagged tagged : driver.ours(site)) {
                     hosts.add(new Host(

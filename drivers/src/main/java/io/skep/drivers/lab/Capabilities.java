@@ -25,7 +25,8 @@ final class Capabilities {
      * Returns the capabilities that the engine can grant. For a local engine they are those of this process. A remote
      * engine is probed once.
      */
-    synchronized List<String> grantedBy(DockerEndpoint engine, String image) throws RemoteException, InterruptedException {
+    synchronized List<String> grantedBy(DockerEndpoint engine, String image)
+            throws RemoteException, InterruptedException {
         List<String> granted = cache.get(engine);
         if (granted == null) {
             granted = engine.isLocal() ? ofThisMachine() : probe(LinuxCapabilities.NAMES, image);

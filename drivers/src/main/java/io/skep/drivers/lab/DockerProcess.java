@@ -21,7 +21,8 @@ final class DockerProcess implements DockerCli {
             LocalProcess docker = LocalProcess.quiet(args, command.timeout());
             return command.input().map(docker::withInput).orElse(docker).run();
         } catch (IOException e) {
-            throw new DriverUnavailableException("Cannot run the docker command (" + e.getMessage() + "). To install it, run: sudo apt-get install docker.io");
+            throw new DriverUnavailableException("Cannot run the docker command (" + e.getMessage()
+                    + "). To install it, run: sudo apt-get install docker.io");
         }
     }
 }

@@ -92,13 +92,16 @@ final class HostImage {
         return !docker.runChecked(LabCommands.findImage(image)).isEmpty();
     }
 
-    private void buildBaseImage(String image, LabSettings settings, Site site) throws RemoteException, InterruptedException {
+    private void buildBaseImage(String image, LabSettings settings, Site site)
+            throws RemoteException, InterruptedException {
         if (isBuilderMissing(settings)) {
             throw new DriverUnavailableException("mmdebstrap, which builds the host image, is not installed."
                     + " Run: sudo apt-get install mmdebstrap debian-archive-keyring");
         }
         String from = source(settings);
-        site.say("Building the host image " + image + (from.equals("packages") ? " from Debian packages" : " from " + settings.system()) + " (first use only, about a minute)");
+        site.say("Building the host image " + image
+                + (from.equals("packages") ? " from Debian packages" : " from " + settings.system())
+                + " (first use only, about a minute)");
         try {
             Path script = Files.createTempFile("skep-host-image", ".sh");
             try {
@@ -112,7 +115,10 @@ final class HostImage {
                         settings.kernel().keyword());
                 CommandResult output = LocalProcess.quiet(args, BUILD_TIMEOUT).run();
                 if (!output.isSuccess()) {
-                    throw new UserError("Cannot build the host image for " + settings.system() + (settings.kernel() == LabKernel.OWN ? " with its own kernel" : "") + " from " + (from.equals("packages") ? "Debian packages" : "an image") + ": " + DockerCli.failureReason(output));
+                    throw new UserError("Cannot build the host image for " + settings.system()
+                            + (settings.kernel() == LabKernel.OWN ? " with its own kernel" : "") + " from "
+                            + (from.equals("packages") ? "Debian packages" : "an image") + ": "
+                            + DockerCli.failureReason(output));
                 }
             } finally {
                 Files.deleteIfExists(script);

@@ -27,13 +27,16 @@ record KernelBoot(DockerCli docker, Site site) {
         String log = readLog(host);
         while (!log.contains(BOOTED_LINE)) {
             LabHost current = LabHost.parse(docker.runChecked(LabCommands.inspect(host.id())));
-            if (log.contains(FAILED_PREFIX) || !current.isRunning() || !current.startedAt().equals(host.startedAt())) {
+            if (log.contains(FAILED_PREFIX)
+                    || !current.isRunning()
+                    || !current.startedAt().equals(host.startedAt())) {
                 throw new RemoteException(
                         "The kernel of host " + tag.name() + " did not boot: " + failureReason(log), false);
             }
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        "The kernel of host " + tag.name() + " did not boot within " + TIMEOUT.toMinutes() + " minutes. Last output: " + failureReason(log),
+                        "The kernel of host " + tag.name() + " did not boot within " + TIMEOUT.toMinutes()
+                                + " minutes. Last output: " + failureReason(log),
                         true);
             }
             log = readLog(host);

@@ -89,8 +89,7 @@ final class LabCommands {
      * host reboots.
      */
     static DockerCommand create(ContainerSpec spec) {
-        List<String> args =
-                new ArrayList<>(List.of("create", "--name", spec.container, "--hostname", spec.tag.name()));
+        List<String> args = new ArrayList<>(List.of("create", "--name", spec.container, "--hostname", spec.tag.name()));
         TreeMap<String, String> extraLabels = new TreeMap<>();
         extraLabels.put(HOST_KEY_LABEL, spec.hostKey);
         extraLabels.put(SYSTEM_LABEL, spec.settings.system());

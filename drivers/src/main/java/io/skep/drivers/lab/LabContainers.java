@@ -24,7 +24,9 @@ record LabContainers(List<LabeledObject> all) {
         String name = nameFor(tag);
         for (LabeledObject container : all) {
             if (container.name().equals(name) && !container.matches(tag)) {
-                throw new ForeignHost("A container named " + name + " already exists, and " + container.describeOwner() + ". Remove it with `docker rm -f " + name + "`, or rename this topology with skep { name = \"...\" }.");
+                throw new ForeignHost("A container named " + name + " already exists, and " + container.describeOwner()
+                        + ". Remove it with `docker rm -f " + name
+                        + "`, or rename this topology with skep { name = \"...\" }.");
             }
         }
     }

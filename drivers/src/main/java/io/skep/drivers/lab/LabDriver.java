@@ -100,7 +100,8 @@ public final class LabDriver implements Driver, PowerControl {
         for (LabeledObject container : listContainers(engine).all()) {
             Optional<HostTag> tag = container
                     .hostTag()
-                    .filter(hostTag -> hostTag.owner().topology().equals(site.owner().topology()));
+                    .filter(hostTag ->
+                            hostTag.owner().topology().equals(site.owner().topology()));
             if (tag.isPresent()) {
                 hosts.add(new Tagged(tag.get(), inspect(container.id()).toFound(engine, loginKey(site))));
             }
@@ -122,7 +123,9 @@ public final class LabDriver implements Driver, PowerControl {
             hasImage = images.hasBaseImage(lab);
         } catch (DriverUnavailableException missing) {
             needed.add(
-                    machine.hasProgram("docker") && machine.hasProgram("dockerd") ? LabSetup.START_ENGINE : LabSetup.INSTALL_ENGINE);
+                    machine.hasProgram("docker") && machine.hasProgram("dockerd")
+                            ? LabSetup.START_ENGINE
+                            : LabSetup.INSTALL_ENGINE);
         } catch (RemoteException unreachable) {
             // Installing nothing here would help. Create reports the failure for each host.
             return List.of();
@@ -150,7 +153,8 @@ public final class LabDriver implements Driver, PowerControl {
         }
         String id = existing.isPresent()
                 ? restore(existing.get(), site, tag, settings)
-                : new LabHostCreator(docker, engine, images, capabilities, sharedResources(site)).create(site, tag, settings);
+                : new LabHostCreator(docker, engine, images, capabilities, sharedResources(site))
+                        .create(site, tag, settings);
         LabHost host = requireRunning(id, tag);
         if (host.kernel() == LabKernel.OWN) {
             new KernelBoot(docker, site).await(host, tag);
@@ -221,7 +225,8 @@ public final class LabDriver implements Driver, PowerControl {
         if (!host.isRunning()) {
             CommandResult logs = docker.run(LabCommands.tailLogs(id));
             throw new RemoteException(
-                    "The container of host " + tag.name() + " is " + host.status() + " immediately after starting. Last log lines: " + DockerCli.failureReason(logs),
+                    "The container of host " + tag.name() + " is " + host.status()
+                            + " immediately after starting. Last log lines: " + DockerCli.failureReason(logs),
                     false);
         }
         return host;
@@ -246,7 +251,9 @@ public final class LabDriver implements Driver, PowerControl {
             throw missing;
         } catch (RemoteException e) {
             if (engine.isStopped()) {
-                throw new DriverUnavailableException("Cannot connect to Docker Engine at " + engine.url() + ": " + e.getMessage() + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
+                throw new DriverUnavailableException(
+                        "Cannot connect to Docker Engine at " + engine.url() + ": " + e.getMessage()
+                                + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
             }
             throw e;
         }

@@ -72,7 +72,8 @@ record LabHost(Map<String, String> properties) {
                 && !containerAddress.isEmpty()
                 && (engine.isLocal() || !property("ssh-port").isEmpty());
         Optional<Endpoint> endpoint = reachable ? Optional.of(endpoint(engine, key)) : Optional.empty();
-        Optional<String> privateAddress = reachable && !engine.isLocal() ? Optional.of(containerAddress) : Optional.empty();
+        Optional<String> privateAddress =
+                reachable && !engine.isLocal() ? Optional.of(containerAddress) : Optional.empty();
         return new Found(id(), reachable && key.exists(), endpoint, privateAddress, settings());
     }
 

@@ -11,7 +11,12 @@ import java.util.List;
  * Creates one lab host: ensures the image and the network, creates the container, copies its keys in and starts it. The
  * run may be killed after any of these actions.
  */
-record LabHostCreator(DockerCli docker, DockerEndpoint engine, HostImage images, Capabilities capabilities, SharedLabResources sharedResources) {
+record LabHostCreator(
+        DockerCli docker,
+        DockerEndpoint engine,
+        HostImage images,
+        Capabilities capabilities,
+        SharedLabResources sharedResources) {
 
     /** Creates and starts the host's container, and returns its ID. */
     String create(Site site, HostTag tag, LabSettings settings) throws RemoteException, InterruptedException {
@@ -37,7 +42,8 @@ record LabHostCreator(DockerCli docker, DockerEndpoint engine, HostImage images,
 
     /** Authorizes a public key to log in to an existing container. */
     static void authorize(DockerCli docker, String id, String publicKey) throws RemoteException, InterruptedException {
-        docker.runChecked(LabCommands.extractTar(id, addAuthorizedKey(new TarArchive(), publicKey).toBytes()));
+        docker.runChecked(LabCommands.extractTar(
+                id, addAuthorizedKey(new TarArchive(), publicKey).toBytes()));
     }
 
     private static byte[] keysArchive(SshKey hostKey, String publicKey) {

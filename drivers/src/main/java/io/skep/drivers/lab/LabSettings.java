@@ -111,19 +111,21 @@ record LabSettings(
             if (Values.textOf(settings, "system")
                     .filter(system -> !system.equals(TRIXIE))
                     .isPresent()) {
-                problems.add(
-                        "kernel = \"own\" requires Debian trixie, which packages that kernel. Set system = \"" + TRIXIE + "\".");
+                problems.add("kernel = \"own\" requires Debian trixie, which packages that kernel. Set system = \""
+                        + TRIXIE + "\".");
             }
             if (Values.longOf(settings, "memory").orElse(MIN_OWN_KERNEL_MEMORY) < MIN_OWN_KERNEL_MEMORY) {
                 problems.add("kernel = \"own\" requires memory = \"256m\" or more.");
             }
         }
         if (!(settings.get("address") instanceof Value.Nothing) && settings.get("subnet") instanceof Value.Nothing) {
-            problems.add("A fixed address requires the network's subnet. Set it, for example subnet = \"10.10.10.0/24\".");
+            problems.add(
+                    "A fixed address requires the network's subnet. Set it, for example subnet = \"10.10.10.0/24\".");
         }
         for (String port : Values.textsOf(settings, "publish_ports")) {
             if (!port.matches("(?:[0-9.]+:)?(?:\\d+:)?\\d+(?:/(?:tcp|udp|sctp))?")) {
-                problems.add("publish_ports: \"" + port + "\" is not a valid port mapping. Use a value such as \"8080:80\".");
+                problems.add("publish_ports: \"" + port
+                        + "\" is not a valid port mapping. Use a value such as \"8080:80\".");
             }
         }
         return problems;

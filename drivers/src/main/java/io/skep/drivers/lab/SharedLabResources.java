@@ -51,7 +51,8 @@ final class SharedLabResources {
     }
 
     /** Creates any missing shared resources, then the container. Returns the container's ID. */
-    String addHost(HostTag tag, Optional<String> subnet, ContainerFactory factory) throws RemoteException, InterruptedException {
+    String addHost(HostTag tag, Optional<String> subnet, ContainerFactory factory)
+            throws RemoteException, InterruptedException {
         lock.readLock().lockInterruptibly();
         try {
             return factory.create(ensureNetwork(tag, subnet), publicKey());
@@ -82,7 +83,9 @@ final class SharedLabResources {
         if (subnet.isPresent()) {
             String actualSubnet = docker.runChecked(LabCommands.inspectSubnet(id));
             if (!actualSubnet.equals(subnet.get())) {
-                throw new UserError("The network of topology \"" + owner.topology() + "\" has the subnet " + actualSubnet + ", but " + tag.address() + " is configured with " + subnet.get() + ". Use the same subnet for all lab hosts of the topology.");
+                throw new UserError("The network of topology \"" + owner.topology() + "\" has the subnet "
+                        + actualSubnet + ", but " + tag.address() + " is configured with " + subnet.get()
+                        + ". Use the same subnet for all lab hosts of the topology.");
             }
         }
         return id;
@@ -95,7 +98,9 @@ final class SharedLabResources {
     Optional<LabeledObject> findNetwork() throws RemoteException, InterruptedException {
         Optional<LabeledObject> network = findNetworkByName();
         if (network.isPresent() && !network.get().belongsTo(owner)) {
-            throw new ForeignHost("A network named " + networkName(owner) + " already exists, and " + network.get().describeOwner() + ". Remove it, or rename this topology with skep { name = \"...\" }.");
+            throw new ForeignHost("A network named " + networkName(owner) + " already exists, and "
+                    + network.get().describeOwner()
+                    + ". Remove it, or rename this topology with skep { name = \"...\" }.");
         }
         return network;
     }
@@ -160,8 +165,9 @@ final class SharedLabResources {
     }
 
     private synchronized boolean beginRemovalUnlessLast(String id) throws RemoteException, InterruptedException {
-        boolean othersRemain =
-                listHosts().stream().map(LabeledObject::id).anyMatch(other -> !other.equals(id) && !removing.contains(other));
+        boolean othersRemain = listHosts().stream()
+                .map(LabeledObject::id)
+                .anyMatch(other -> !other.equals(id) && !removing.contains(other));
         if (othersRemain) {
             removing.add(id);
         }

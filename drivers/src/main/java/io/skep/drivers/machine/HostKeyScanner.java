@@ -18,7 +18,8 @@ interface HostKeyScanner {
     /** Returns the public host key, such as {@code ssh-ed25519 AAAA...}. */
     String fetch(String address, int port) throws RemoteException, InterruptedException;
 
-    private static String await(String address, int port, Duration timeout) throws RemoteException, InterruptedException {
+    private static String await(String address, int port, Duration timeout)
+            throws RemoteException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<String> key =
@@ -28,7 +29,8 @@ interface HostKeyScanner {
             }
             if (System.nanoTime() > deadline) {
                 throw new RemoteException(
-                        "No SSH server responded at " + address + ":" + port + " within " + timeout.toMinutes() + " minutes. Check that this computer can reach that port.",
+                        "No SSH server responded at " + address + ":" + port + " within " + timeout.toMinutes()
+                                + " minutes. Check that this computer can reach that port.",
                         false);
             }
             Thread.sleep(1000);
@@ -48,7 +50,8 @@ interface HostKeyScanner {
         try {
             return LocalProcess.quiet(args, Duration.ofMinutes(1)).run().stdout();
         } catch (IOException e) {
-            throw new UserError("Cannot run ssh-keyscan (" + e.getMessage() + "). To install it, run: apt-get install openssh-client");
+            throw new UserError("Cannot run ssh-keyscan (" + e.getMessage()
+                    + "). To install it, run: apt-get install openssh-client");
         }
     }
 }

@@ -29,7 +29,8 @@ record MachineDirectories(Path storagePath) {
         String name = (tag.owner().topology() + "-" + tag.name())
                 .replaceAll("[^A-Za-z0-9]+", "-")
                 .replaceAll("^-|-$", "");
-        return storagePath.resolve("machines")
+        return storagePath
+                .resolve("machines")
                 .resolve(
                         name.length() <= MAX_NAME_LENGTH
                                 ? name
@@ -46,7 +47,9 @@ record MachineDirectories(Path storagePath) {
     Optional<MachineDirectory> find(HostTag tag) throws DriverUnavailableException {
         Path path = pathOf(tag);
         if (!Files.exists(path)) {
-            throw new DriverUnavailableException("This computer has no data for machine " + path.getFileName() + ". Plugins keep their data on the computer that created the machine, so copy the directory " + path + " from there");
+            throw new DriverUnavailableException("This computer has no data for machine " + path.getFileName()
+                    + ". Plugins keep their data on the computer that created the machine, so copy the directory "
+                    + path + " from there");
         }
         if (MachineDirectory.isEmpty(path)) {
             return Optional.empty();
@@ -56,9 +59,14 @@ record MachineDirectories(Path storagePath) {
         if (storedTag.equals(Optional.of(tag))) {
             return Optional.of(directory);
         }
-        String ownerAndAdvice = storedTag.map(other -> "it belongs to " + other.address() + " of topology \"" + other.owner().topology() + "\" with lineage " + other.owner().lineage() + ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or")
+        String ownerAndAdvice = storedTag
+                .map(other -> "it belongs to " + other.address() + " of topology \""
+                        + other.owner().topology() + "\" with lineage "
+                        + other.owner().lineage()
+                        + ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or")
                 .orElse("skep did not create it. Remove it, or");
-        throw new ForeignHost("The directory " + path + " already exists, and " + ownerAndAdvice + " rename this topology with skep { name = \"...\" }.");
+        throw new ForeignHost("The directory " + path + " already exists, and " + ownerAndAdvice
+                + " rename this topology with skep { name = \"...\" }.");
     }
 
     /** Creates a host's directory if it does not exist. An empty directory records that there is no machine. */

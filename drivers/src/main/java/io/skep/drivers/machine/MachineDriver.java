@@ -139,10 +139,13 @@ public final class MachineDriver implements Driver, PowerControl {
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        MachineDirectory directory = directories.find(tag)
+        MachineDirectory directory = directories
+                .find(tag)
                 .filter(MachineMetadata::isCreated)
                 .orElseThrow(() -> new RemoteException(
-                        "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.", false));
+                        "The machine of host " + tag.name()
+                                + " was not fully created. Run `skep apply` to recreate it.",
+                        false));
         switch (desired) {
             case OFF, KILLED, SAVED -> machine(site, directory).stop();
             case ON -> machine(site, directory).start();

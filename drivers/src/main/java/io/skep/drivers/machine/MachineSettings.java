@@ -57,8 +57,9 @@ record MachineSettings(Entries entries) {
     List<String> validate(List<PluginFlag> flags) {
         List<String> problems = new ArrayList<>();
         options().entries().forEach((name, value) -> {
-            Optional<PluginFlag> flag =
-                    flags.stream().filter(candidate -> candidate.name().equals(name)).findFirst();
+            Optional<PluginFlag> flag = flags.stream()
+                    .filter(candidate -> candidate.name().equals(name))
+                    .findFirst();
             if (flag.isEmpty()) {
                 String hint = NameSuggester.hint(
                                 name, flags.stream().map(PluginFlag::name).toList())
@@ -67,8 +68,8 @@ record MachineSettings(Entries entries) {
                 problems.add("The plugin " + plugin().orElse("") + " has no option \"" + name + "\"." + hint);
             } else if (!OpaqueValues.containsUnknown(value)
                     && flag.get().convert(Values.revealed(value)).isEmpty()) {
-                problems.add(
-                        "The option \"" + name + "\" must be " + flag.get().kind().description() + ".");
+                problems.add("The option \"" + name + "\" must be "
+                        + flag.get().kind().description() + ".");
             }
         });
         return problems;

@@ -22,8 +22,8 @@ record PluginMachineCreator(Plugins plugins, MachineDirectories directories, Str
      * it changes.
      */
     MachineDirectory create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        MachineDirectory directory =
-                MachineDirectory.create(directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(plugin)));
+        MachineDirectory directory = MachineDirectory.create(
+                directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(plugin)));
         try (Plugin running = plugins.start(plugin, site::say)) {
             running.load(JsonEncoder.encode(Entries.of(Map.of(
                     "MachineName", Values.text(directory.name()),
@@ -31,9 +31,13 @@ record PluginMachineCreator(Plugins plugins, MachineDirectories directories, Str
             running.configure(options);
             running.preCreateCheck();
             MachineDirectory inProgress = directory.saveMetadata(Entries.of(Map.of(
-                    MachineMetadata.CONFIG, Values.text(running.config()), MachineMetadata.PROCESS, running.process())));
+                    MachineMetadata.CONFIG,
+                    Values.text(running.config()),
+                    MachineMetadata.PROCESS,
+                    running.process())));
             running.createOrRemove(
-                    config -> inProgress.saveMetadata(Entries.NONE.with(MachineMetadata.CONFIG, Values.text(config))), inProgress::clear);
+                    config -> inProgress.saveMetadata(Entries.NONE.with(MachineMetadata.CONFIG, Values.text(config))),
+                    inProgress::clear);
             return inProgress.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG,
                     Values.text(running.config()),

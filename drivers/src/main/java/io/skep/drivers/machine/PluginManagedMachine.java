@@ -109,11 +109,14 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
         }
     }
 
-    private void awaitState(Plugin plugin, Power desired, String timeoutMessage) throws RemoteException, InterruptedException {
+    private void awaitState(Plugin plugin, Power desired, String timeoutMessage)
+            throws RemoteException, InterruptedException {
         for (int tries = 0; plugin.power() != desired; tries++) {
             if (tries == TIMEOUT_SECONDS) {
                 throw new RemoteException(
-                        "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state " + plugin.power(), false);
+                        "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state "
+                                + plugin.power(),
+                        false);
             }
             Thread.sleep(1000);
         }
@@ -132,14 +135,17 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
      * terminates the plugin and saves its final config.
      */
     private MachineDirectory markIncomplete() throws InterruptedException {
-        Entries updates = Entries.of(Map.of(MachineMetadata.CREATED, Values.bool(false), MachineMetadata.PROCESS, Entries.NONE));
+        Entries updates =
+                Entries.of(Map.of(MachineMetadata.CREATED, Values.bool(false), MachineMetadata.PROCESS, Entries.NONE));
         Entries process = Values.entriesOf(directory.metadata(), MachineMetadata.PROCESS);
         if (!process.equals(Entries.NONE)) {
             Optional<String> finalConfig = plugins.terminateOrphan(process);
             if (finalConfig.isPresent()) {
                 updates = updates.with(MachineMetadata.CONFIG, Values.text(finalConfig.get()));
             } else {
-                site.say("The plugin exited while it was creating the machine " + directory.name() + ". skep is removing what the plugin had reported." + " Check whether the cloud still has another machine with that name.");
+                site.say("The plugin exited while it was creating the machine " + directory.name()
+                        + ". skep is removing what the plugin had reported."
+                        + " Check whether the cloud still has another machine with that name.");
             }
         }
         return directory.saveMetadata(updates);
@@ -150,7 +156,8 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
             plugin.remove();
         } catch (RemoteException e) {
             throw new RemoteException(
-                    e.getMessage() + ". If the machine " + directory.name() + " no longer exists, empty the directory " + directory.path(),
+                    e.getMessage() + ". If the machine " + directory.name() + " no longer exists, empty the directory "
+                            + directory.path(),
                     e.retryable(),
                     e);
         }

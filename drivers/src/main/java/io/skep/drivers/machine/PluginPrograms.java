@@ -69,7 +69,9 @@ record PluginPrograms(String path) implements Plugins {
     public Plugin start(String name, Consumer<String> progress) throws RemoteException, InterruptedException {
         Path program = findExecutable(name)
                 .orElseThrow(() -> new RemoteException(
-                        "Cannot find docker-machine-driver-" + name + " on the PATH" + (CORE_DRIVERS.contains(name) ? ", or docker-machine, which includes this plugin" : "") + ". Install the plugin",
+                        "Cannot find docker-machine-driver-" + name + " on the PATH"
+                                + (CORE_DRIVERS.contains(name) ? ", or docker-machine, which includes this plugin" : "")
+                                + ". Install the plugin",
                         false));
         try {
             PluginOutput output = PluginOutput.create();
@@ -99,7 +101,8 @@ record PluginPrograms(String path) implements Plugins {
             boolean alive = process.isAlive();
             List<String> lines = output.readNewLines();
             if (!lines.isEmpty() && !lines.getFirst().strip().matches(ADDRESS)) {
-                throw new IOException("it is not a Docker Machine plugin. Its first line of output is: " + lines.getFirst());
+                throw new IOException(
+                        "it is not a Docker Machine plugin. Its first line of output is: " + lines.getFirst());
             }
             if (!lines.isEmpty()) {
                 return lines.getFirst().strip();

@@ -50,7 +50,8 @@ final class RpcConnection implements Closeable {
                 "Request", List.of(Map.entry("ServiceMethod", GobWriter.STRING), Map.entry("Seq", GobWriter.UINT)));
         this.emptyStructType = requests.defineStruct("", List.of());
         int values = requests.defineMap("map[string]interface {}", GobWriter.INTERFACE);
-        requests.register("*rpcdriver.RPCFlags", requests.defineStruct("RPCFlags", List.of(Map.entry("Values", values))));
+        requests.register(
+                "*rpcdriver.RPCFlags", requests.defineStruct("RPCFlags", List.of(Map.entry("Values", values))));
         requests.register("[]string", requests.defineSlice("[]string", GobWriter.STRING));
     }
 
@@ -98,7 +99,8 @@ final class RpcConnection implements Closeable {
 
     private synchronized Value call(String method, int type, Value argument) throws IOException, PluginException {
         sequence++;
-        requests.write(requestType, Entries.of(Map.of("ServiceMethod", Values.text(method), "Seq", Values.number(sequence))));
+        requests.write(
+                requestType, Entries.of(Map.of("ServiceMethod", Values.text(method), "Seq", Values.number(sequence))));
         requests.write(type, argument);
         Entries response = (Entries) responses.read();
         Value body = responses.read();

@@ -27,7 +27,8 @@ final class RunningPlugin implements Plugin {
     private final RpcConnection rpc;
     private final PluginHeartbeat heartbeat;
 
-    RunningPlugin(String name, Process process, String address, PluginOutput output, Consumer<String> progress) throws IOException {
+    RunningPlugin(String name, Process process, String address, PluginOutput output, Consumer<String> progress)
+            throws IOException {
         this.name = name;
         this.process = process;
         this.address = address;
@@ -36,7 +37,8 @@ final class RunningPlugin implements Plugin {
         try {
             Value version = rpc.call(SERVICE + "GetVersion");
             if (!version.equals(VERSION)) {
-                throw new IOException("it uses version " + text(version) + " of the Docker Machine plugin protocol, but skep supports only version 1");
+                throw new IOException("it uses version " + text(version)
+                        + " of the Docker Machine plugin protocol, but skep supports only version 1");
             }
         } catch (PluginException e) {
             throw new IOException(e.pluginMessage(), e);
@@ -161,7 +163,8 @@ final class RunningPlugin implements Plugin {
 
     @Override
     public Entries process() {
-        return new PluginProcessRecord(process.pid(), PluginProcessRecord.startTimeOf(process.toHandle()), address).toEntries();
+        return new PluginProcessRecord(process.pid(), PluginProcessRecord.startTimeOf(process.toHandle()), address)
+                .toEntries();
     }
 
     @Override

@@ -37,7 +37,8 @@ record CloudsFile(Map<String, String> environment) {
         findFile("OS_CLIENT_CONFIG_FILE", "clouds").ifPresent(file -> addVariables(readCloud(file, cloud), variables));
         findFile("OS_CLIENT_SECURE_FILE", "secure").ifPresent(file -> addVariables(readCloud(file, cloud), variables));
         if (variables.isEmpty()) {
-            throw new UserError("OS_CLOUD is \"" + cloud + "\", but no clouds.yaml defines that cloud. skep searched " + searchDirectories() + ". Download the file from API Access in the cloud's dashboard.");
+            throw new UserError("OS_CLOUD is \"" + cloud + "\", but no clouds.yaml defines that cloud. skep searched "
+                    + searchDirectories() + ". Download the file from API Access in the cloud's dashboard.");
         }
         for (String name : List.of("OS_PASSWORD", "OS_REGION_NAME", "OS_CACERT")) {
             Optional.ofNullable(environment.get(name)).ifPresent(value -> variables.putIfAbsent(name, value));

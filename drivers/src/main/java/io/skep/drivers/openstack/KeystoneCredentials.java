@@ -68,6 +68,8 @@ record KeystoneCredentials(Map<String, String> variables) {
 
     String require(String name) {
         return variable(name)
-                .orElseThrow(() -> new UserError("The openstack driver requires " + name + ", which is not set. Download openrc.sh from API Access" + " in the cloud's dashboard, then run `. openrc.sh`."));
+                .orElseThrow(() -> new UserError("The openstack driver requires " + name
+                        + ", which is not set. Download openrc.sh from API Access"
+                        + " in the cloud's dashboard, then run `. openrc.sh`."));
     }
 }

@@ -26,7 +26,8 @@ record NeutronPorts(OpenStackClient client) {
         return findByDescription(tag, "/floatingips", "floatingips").stream().findFirst();
     }
 
-    private List<JsonNode> findByDescription(HostTag tag, String path, String field) throws RemoteException, InterruptedException {
+    private List<JsonNode> findByDescription(HostTag tag, String path, String field)
+            throws RemoteException, InterruptedException {
         String description = OpenStackMetadata.description(tag);
         return client
                 .list(

@@ -36,7 +36,8 @@ record NeutronSecurityGroups(OpenStackClient client) {
 
     /** Creates the group if it is missing and returns its ID. */
     String ensure(Ownership owner) throws RemoteException, InterruptedException {
-        Map<String, Object> group = Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
+        Map<String, Object> group =
+                Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
         return IdempotentCreate.findOrCreate(
                         () -> find(owner),
                         () -> client.post(Service.NETWORK, "/security-groups", Map.of("security_group", group))

@@ -21,8 +21,9 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     /** Returns the server whose metadata identifies the host, even if it has been renamed. */
     Optional<NovaServer> find(HostTag tag) throws RemoteException, InterruptedException {
         Predicate<NovaServer> isHost = server -> server.metadata().identifies(tag);
-        Optional<NovaServer> byName =
-                findByNamePrefix(OpenStackMetadata.nameOf(tag)).stream().filter(isHost).findFirst();
+        Optional<NovaServer> byName = findByNamePrefix(OpenStackMetadata.nameOf(tag)).stream()
+                .filter(isHost)
+                .findFirst();
         return byName.isPresent() ? byName : listAll().stream().filter(isHost).findFirst();
     }
 
@@ -31,7 +32,9 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
         String name = OpenStackMetadata.nameOf(tag);
         for (NovaServer server : findByNamePrefix(name)) {
             if (server.name().equals(name) && !server.metadata().identifies(tag)) {
-                throw new ForeignHost("A server named " + name + " already exists, and " + server.metadata().describeOwner() + ". Remove it with `openstack server delete " + server.id() + "`, or rename this host.");
+                throw new ForeignHost("A server named " + name + " already exists, and "
+                        + server.metadata().describeOwner() + ". Remove it with `openstack server delete " + server.id()
+                        + "`, or rename this host.");
             }
         }
     }
@@ -45,7 +48,8 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     /** Returns the servers of all topologies with the given name, in any lineage. */
     List<NovaServer> findByTopology(String topology) throws RemoteException, InterruptedException {
         return listAll().stream()
-                .filter(server -> server.metadata().get(Ownership.TOPOLOGY_LABEL).equals(topology))
+                .filter(server ->
+                        server.metadata().get(Ownership.TOPOLOGY_LABEL).equals(topology))
                 .toList();
     }
 
@@ -117,9 +121,11 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
                 return server;
             }
             if (server.status().equals("ERROR")) {
-                String message = "Server " + server.name() + " of host " + tag.name() + " has failed: " + server.fault() + " (run `openstack server show " + id + "` for details)";
+                String message = "Server " + server.name() + " of host " + tag.name() + " has failed: " + server.fault()
+                        + " (run `openstack server show " + id + "` for details)";
                 throw server.fault().startsWith(OpenStackCapacityException.NO_VALID_HOST)
-                        ? new OpenStackCapacityException(OpenStackCapacityException.NO_VALID_HOST, server.fault(), message)
+                        ? new OpenStackCapacityException(
+                                OpenStackCapacityException.NO_VALID_HOST, server.fault(), message)
                         : new RemoteException(message, false);
             }
             awaitNext(backoff, tag, server.status());
@@ -153,7 +159,8 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     private static void awaitNext(Backoff backoff, HostTag tag, String state)
             throws RemoteException, InterruptedException {
         if (!backoff.awaitNext()) {
-            throw RemoteException.stillOpen("The server of host " + tag.name() + " is still " + state + ". Run the command again to continue waiting");
+            throw RemoteException.stillOpen("The server of host " + tag.name() + " is still " + state
+                    + ". Run the command again to continue waiting");
         }
     }
 }

@@ -45,7 +45,8 @@ record OpenPorts(String protocol, int first, int last, String source) {
         return Arrays.stream(text.split(" "))
                 .filter(entry -> !entry.isEmpty())
                 .map(entry -> entry.split(",", 4))
-                .map(fields -> new OpenPorts(fields[0], Integer.parseInt(fields[1]), Integer.parseInt(fields[2]), fields[3]))
+                .map(fields ->
+                        new OpenPorts(fields[0], Integer.parseInt(fields[1]), Integer.parseInt(fields[2]), fields[3]))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -35,7 +35,16 @@ final class OpenStackCapacityException extends RemoteException {
     CapacityShortage shortage(String flavor, String region, Optional<String> zone) {
         return code.equals(NO_VALID_HOST)
                 ? new CapacityShortage(
-                        flavor, zone.orElse(region), code, apiMessage, "Choose another zone or flavor, or run `skep apply` again later.")
-                : new CapacityShortage(flavor, region, code, apiMessage, "Request a larger quota, or destroy resources that you no longer need.");
+                        flavor,
+                        zone.orElse(region),
+                        code,
+                        apiMessage,
+                        "Choose another zone or flavor, or run `skep apply` again later.")
+                : new CapacityShortage(
+                        flavor,
+                        region,
+                        code,
+                        apiMessage,
+                        "Request a larger quota, or destroy resources that you no longer need.");
     }
 }

@@ -51,7 +51,8 @@ final class OpenStackClient {
      *
      * @param keystoneUrl the Keystone URL, with or without {@code /v3}
      */
-    OpenStackClient(String keystoneUrl, KeystoneCredentials credentials, Optional<String> region, HttpTransport transport) {
+    OpenStackClient(
+            String keystoneUrl, KeystoneCredentials credentials, Optional<String> region, HttpTransport transport) {
         this.keystoneUrl = keystoneUrl.replaceAll("/+$", "").replaceAll("/v3$", "");
         this.credentials = credentials;
         this.region = region;
@@ -94,7 +95,8 @@ final class OpenStackClient {
             JsonNode page = get(service, next);
             if (!page.path(field).isArray()) {
                 throw new RemoteException(
-                        "The response of the " + service.type + " service at " + keystoneUrl + " to " + path + " has no " + field + " list",
+                        "The response of the " + service.type + " service at " + keystoneUrl + " to " + path
+                                + " has no " + field + " list",
                         false);
             }
             page.path(field).forEach(items::add);
@@ -124,8 +126,10 @@ final class OpenStackClient {
     private synchronized Session session(@Nullable Session expired) throws RemoteException, InterruptedException {
         Session current = session;
         if (current == null || current.equals(expired)) {
-            HttpResponse<byte[]> response = send("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
-            JsonNode token = OpenStackResponses.parse(JSON, response, "the authentication request").path("token");
+            HttpResponse<byte[]> response =
+                    send("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
+            JsonNode token = OpenStackResponses.parse(JSON, response, "the authentication request")
+                    .path("token");
             String id = response.headers().firstValue("X-Subject-Token").orElse("");
             current = new Session(id, token.path("catalog"));
             session = current;
@@ -172,7 +176,10 @@ final class OpenStackClient {
             }
         }
         throw new RemoteException(
-                "The OpenStack cloud at " + keystoneUrl + " has no " + credentials.endpointInterface() + " " + service.type + " service" + region.map(name -> " in region " + name).orElse("") + ". Run `openstack catalog list` to see its services",
+                "The OpenStack cloud at " + keystoneUrl + " has no " + credentials.endpointInterface() + " "
+                        + service.type + " service"
+                        + region.map(name -> " in region " + name).orElse("")
+                        + ". Run `openstack catalog list` to see its services",
                 false);
     }
 }

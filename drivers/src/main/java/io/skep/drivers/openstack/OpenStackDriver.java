@@ -48,7 +48,9 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     private OpenStackDriver(
-            Map<String, String> environment, RetryPolicy polling, Function<Optional<String>, HttpTransport> transportForCaFile) {
+            Map<String, String> environment,
+            RetryPolicy polling,
+            Function<Optional<String>, HttpTransport> transportForCaFile) {
         this.environment = environment;
         this.transportForCaFile = transportForCaFile;
         this.polling = polling;
@@ -127,7 +129,10 @@ public final class OpenStackDriver implements Driver, PowerControl {
                 location,
                 key -> new OpenStackHosts(
                         new OpenStackClient(
-                                key.keystoneUrl(), credentials, key.region(), transportForCaFile.apply(credentials.variable("OS_CACERT"))),
+                                key.keystoneUrl(),
+                                credentials,
+                                key.region(),
+                                transportForCaFile.apply(credentials.variable("OS_CACERT"))),
                         polling,
                         key.keyName()));
     }

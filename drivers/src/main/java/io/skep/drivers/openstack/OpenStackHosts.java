@@ -63,8 +63,8 @@ final class OpenStackHosts {
         if (ports.find(tag).isPresent()) {
             return Optional.of("its port " + OpenStackMetadata.nameOf(tag));
         }
-        boolean orphaned =
-                groups.find(tag.owner()).isPresent() && servers.find(tag.owner()).isEmpty();
+        boolean orphaned = groups.find(tag.owner()).isPresent()
+                && servers.find(tag.owner()).isEmpty();
         return orphaned ? Optional.of("the security group skep-" + tag.owner().topology()) : Optional.empty();
     }
 
@@ -94,21 +94,26 @@ final class OpenStackHosts {
     }
 
     /** Returns the host's running server, creating or starting it if necessary. */
-    private NovaServer ensureRunning(Site site, HostTag tag, ServerRequest request) throws RemoteException, InterruptedException {
+    private NovaServer ensureRunning(Site site, HostTag tag, ServerRequest request)
+            throws RemoteException, InterruptedException {
         Optional<NovaServer> existing = servers.find(tag);
         if (existing.filter(NovaServer::hasFailedToLaunch).isPresent()) {
             servers.delete(tag, existing.get().id());
             existing = Optional.empty();
         }
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + loginKey(site).file() + ", and a server's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from "
+                    + loginKey(site).file()
+                    + ", and a server's key can only be set at creation. Restore the file, or replace the host with"
+                    + " `skep apply -replace='" + tag.address() + "'`.");
         }
         String port = ensureNetworking(site, tag, request);
         String id = existing.isPresent()
                 ? existing.get().id()
                 : IdempotentCreate.findOrCreate(
                         () -> servers.find(tag).map(NovaServer::id),
-                        () -> servers.create(request.body(tag, port, loginKey(site).ensure())));
+                        () -> servers.create(
+                                request.body(tag, port, loginKey(site).ensure())));
         if (existing.isPresent()) {
             servers.start(existing.get());
         }
@@ -147,7 +152,8 @@ final class OpenStackHosts {
     }
 
     /** Creates the host's port, and its floating IP if one is configured. Returns the port's ID. */
-    private String ensureNetworking(Site site, HostTag tag, ServerRequest request) throws RemoteException, InterruptedException {
+    private String ensureNetworking(Site site, HostTag tag, ServerRequest request)
+            throws RemoteException, InterruptedException {
         ResourceLookup lookup = request.lookup();
         OpenStackSettings settings = request.settings();
         List<String> groupIds = new ArrayList<>();

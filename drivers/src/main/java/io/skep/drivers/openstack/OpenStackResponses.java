@@ -27,8 +27,10 @@ final class OpenStackResponses {
         String apiMessage = errorMessage(content);
         String errorType = content.path("NeutronError").path("type").asString("");
         if (errorType.equals("OverQuota") || apiMessage.startsWith(OpenStackCapacityException.QUOTA_EXCEEDED)) {
-            String message = "The OpenStack cloud denied " + requestLine + ": " + apiMessage + ". Request a larger quota, or destroy resources that you no longer need";
-            throw new OpenStackCapacityException(errorType.isEmpty() ? OpenStackCapacityException.QUOTA_EXCEEDED : errorType, apiMessage, message);
+            String message = "The OpenStack cloud denied " + requestLine + ": " + apiMessage
+                    + ". Request a larger quota, or destroy resources that you no longer need";
+            throw new OpenStackCapacityException(
+                    errorType.isEmpty() ? OpenStackCapacityException.QUOTA_EXCEEDED : errorType, apiMessage, message);
         }
         throw new OpenStackApiException(
                 status,
@@ -38,7 +40,9 @@ final class OpenStackResponses {
                         "The OpenStack cloud rejected the credentials from the environment (OS_*): " + apiMessage;
                     case 403 -> "The OpenStack cloud denied " + requestLine + ": " + apiMessage;
                     case 409 -> "The OpenStack cloud rejected " + requestLine + " because of a conflict: " + apiMessage;
-                    case 413, 429 -> "The OpenStack cloud is rate limiting requests: " + apiMessage + ". Run the command again later";
+                    case 413, 429 ->
+                        "The OpenStack cloud is rate limiting requests: " + apiMessage
+                                + ". Run the command again later";
                     default -> "The OpenStack cloud rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
                 });
     }
@@ -53,14 +57,16 @@ final class OpenStackResponses {
             throw new OpenStackApiException(
                     502,
                     "",
-                    "The response from " + response.uri().getHost() + " is not JSON, so it did not come from an OpenStack service");
+                    "The response from " + response.uri().getHost()
+                            + " is not JSON, so it did not come from an OpenStack service");
         }
     }
 
     /** Extracts the error message. Each service wraps it in an object with a different name. */
     private static String errorMessage(JsonNode content) {
         for (JsonNode wrapper : content) {
-            String line = wrapper.path("message").asString("").lines().findFirst().orElse("");
+            String line =
+                    wrapper.path("message").asString("").lines().findFirst().orElse("");
             if (!line.isEmpty()) {
                 return line.length() <= MAX_MESSAGE_LENGTH ? line : line.substring(0, MAX_MESSAGE_LENGTH) + "...";
             }

@@ -97,20 +97,23 @@ record OpenStackSettings(Entries entries) {
     static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (isUnset(settings, "ssh_from") && isUnset(settings, "security_groups")) {
-            problems.add("No address is allowed to connect by SSH. Set ssh_from, such as ssh_from = [\"198.51.100.7/32\"]," + " or list security_groups that allow SSH.");
+            problems.add(
+                    "No address is allowed to connect by SSH. Set ssh_from, such as ssh_from = [\"198.51.100.7/32\"],"
+                            + " or list security_groups that allow SSH.");
         }
         if (!isUnset(settings, "flavor") && !(isUnset(settings, "cpus") && isUnset(settings, "memory"))) {
             problems.add("flavor determines cpus and memory. Set either flavor, or cpus and memory.");
         }
         for (String range : Values.textsOf(settings, "ssh_from")) {
             if (Cidr.parse(range).isEmpty()) {
-                problems.add(
-                        "ssh_from: \"" + range + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
+                problems.add("ssh_from: \"" + range
+                        + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!OpenPorts.SYNTAX.matcher(port).matches()) {
-                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
+                problems.add("open_ports: \"" + port
+                        + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
         return problems;

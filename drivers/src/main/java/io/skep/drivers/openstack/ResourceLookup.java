@@ -53,7 +53,8 @@ record ResourceLookup(OpenStackClient client) {
                 .filter(network -> !network.path("router:external").asBoolean(false))
                 .toList();
         if (internal.size() != 1) {
-            throw new UserError("Cannot choose a network, because the project has " + internal.size() + " internal networks. Set network = \"...\" to one of: " + formatNames(networks) + ".");
+            throw new UserError("Cannot choose a network, because the project has " + internal.size()
+                    + " internal networks. Set network = \"...\" to one of: " + formatNames(networks) + ".");
         }
         return text(internal.getFirst(), "id");
     }
@@ -70,12 +71,14 @@ record ResourceLookup(OpenStackClient client) {
 
     private static JsonNode findByNameOrId(String kind, String nameOrId, List<JsonNode> candidates) {
         List<JsonNode> matches = candidates.stream()
-                .filter(candidate ->
-                        text(candidate, "id").equals(nameOrId) || text(candidate, "name").equals(nameOrId))
+                .filter(candidate -> text(candidate, "id").equals(nameOrId)
+                        || text(candidate, "name").equals(nameOrId))
                 .toList();
         if (matches.size() > 1) {
-            String ids = matches.stream().map(candidate -> text(candidate, "id")).collect(Collectors.joining(", "));
-            throw new UserError("The " + kind + " name \"" + nameOrId + "\" matches " + matches.size() + " resources. Use one of these IDs instead: " + ids + ".");
+            String ids =
+                    matches.stream().map(candidate -> text(candidate, "id")).collect(Collectors.joining(", "));
+            throw new UserError("The " + kind + " name \"" + nameOrId + "\" matches " + matches.size()
+                    + " resources. Use one of these IDs instead: " + ids + ".");
         }
         if (matches.isEmpty()) {
             throw notFound(kind, nameOrId, candidates);
@@ -84,7 +87,8 @@ record ResourceLookup(OpenStackClient client) {
     }
 
     private static UserError notFound(String kind, String nameOrId, List<JsonNode> candidates) {
-        return new UserError("The OpenStack cloud has no " + kind + " \"" + nameOrId + "\". Available: " + formatNames(candidates) + ".");
+        return new UserError("The OpenStack cloud has no " + kind + " \"" + nameOrId + "\". Available: "
+                + formatNames(candidates) + ".");
     }
 
     private static String formatNames(List<JsonNode> candidates) {

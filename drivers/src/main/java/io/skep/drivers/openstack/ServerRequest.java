@@ -24,7 +24,8 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
      *
      * @param authorizedKey the public SSH key that is authorized to log in
      */
-    Map<String, Object> body(HostTag tag, String port, String authorizedKey) throws RemoteException, InterruptedException {
+    Map<String, Object> body(HostTag tag, String port, String authorizedKey)
+            throws RemoteException, InterruptedException {
         SshKey hostKey = SshKey.make(tag.name());
         TreeMap<String, Object> server = new TreeMap<>();
         JsonNode image = lookup.findImage(settings.image());
@@ -33,7 +34,9 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
         server.put("networks", List.of(Map.of("port", port)));
         server.put(
                 "metadata",
-                metadata(tag).with(Map.of(OpenStackMetadata.HOST_KEY, hostKey.publicLine())).entries());
+                metadata(tag)
+                        .with(Map.of(OpenStackMetadata.HOST_KEY, hostKey.publicLine()))
+                        .entries());
         server.put("user_data", userData(new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey)));
         settings.text("zone").ifPresent(zone -> server.put("availability_zone", zone));
         Values.boolOf(settings.entries(), "config_drive").ifPresent(drive -> server.put("config_drive", drive));
@@ -57,7 +60,8 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
     /** Returns the server's metadata, except for the host key, which is set once at creation. */
     OpenStackMetadata metadata(HostTag tag) {
         TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.entries(), "metadata"));
-        settings.immutableSettings().forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING_PREFIX + name, text));
+        settings.immutableSettings()
+                .forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING_PREFIX + name, text));
         metadata.put(OpenStackMetadata.OPEN_PORTS, OpenPorts.encode(settings.openPorts()));
         return new OpenStackMetadata(metadata).with(OpenStackMetadata.of(tag).entries());
     }

@@ -51,8 +51,8 @@ public record FleetCost(PriceList prices, List<Group> groups, SortedMap<Address,
     /** Computes the cost of the hosts in a plan, plus those in the state that the plan does not cover. */
     public static FleetCost of(Plan plan, Optional<State> state, PriceList prices) {
         SortedMap<Address, Entries> before = new TreeMap<>();
-        state.ifPresent(
-                current -> current.resources().forEach((address, resourceState) -> before.put(address, resourceState.spec())));
+        state.ifPresent(current ->
+                current.resources().forEach((address, resourceState) -> before.put(address, resourceState.spec())));
         plan.metadata()
                 .moves()
                 .forEach(
@@ -63,7 +63,8 @@ public record FleetCost(PriceList prices, List<Group> groups, SortedMap<Address,
         for (Change change : plan.changes()) {
             Address address = change.address();
             switch (change) {
-                case Change.NoOp _ -> countUnchanged(before, after, plan.desired().get(address));
+                case Change.NoOp _ ->
+                    countUnchanged(before, after, plan.desired().get(address));
                 case Change.Create create -> {
                     // A host that an earlier apply began to create already exists.
                     if (create.resumed()) {
@@ -101,7 +102,8 @@ public record FleetCost(PriceList prices, List<Group> groups, SortedMap<Address,
         List<Price> pricesAfter = lookUpPrices(after, prices, unpriced);
         List<Group> groups = prices.prices().stream()
                 .distinct()
-                .map(price -> new Group(price, Collections.frequency(pricesBefore, price), Collections.frequency(pricesAfter, price)))
+                .map(price -> new Group(
+                        price, Collections.frequency(pricesBefore, price), Collections.frequency(pricesAfter, price)))
                 .filter(group -> group.before() + group.after() > 0)
                 .toList();
         return new FleetCost(prices, groups, unpriced);

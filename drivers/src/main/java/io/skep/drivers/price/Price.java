@@ -20,12 +20,15 @@ public record Price(String driver, Entries settings, BigDecimal monthly) {
     boolean matches(String hostDriver, Entries hostSettings) {
         return driver.equals(hostDriver)
                 && settings.entries().entrySet().stream()
-                        .allMatch(required -> hostSettings.get(required.getKey()).equals(required.getValue()));
+                        .allMatch(
+                                required -> hostSettings.get(required.getKey()).equals(required.getValue()));
     }
 
     /** Returns a short description of the matching hosts, such as {@code aws t3.small eu-central-1}. */
     public String describe() {
-        String details = settings.entries().entrySet().stream().map(Price::describeSetting).collect(Collectors.joining());
+        String details = settings.entries().entrySet().stream()
+                .map(Price::describeSetting)
+                .collect(Collectors.joining());
         return driver + details;
     }
 

@@ -70,14 +70,18 @@ public final class PriceFile {
                 .read(directory.resolve(path), path.toString())
                 .map(document -> file.parseList(path.toString(), document.body()));
         if (file.problems.hasErrors() || list.isEmpty()) {
-            throw new UserError("Cannot read the price file." + file.problems.list().stream().map(Diagnostic::toString).collect(Collectors.joining("\n  ", "\n  ", "")));
+            throw new UserError("Cannot read the price file."
+                    + file.problems.list().stream()
+                            .map(Diagnostic::toString)
+                            .collect(Collectors.joining("\n  ", "\n  ", "")));
         }
         return list.get();
     }
 
     private PriceList parseList(String name, Body body) {
         Body topLevel = new Body(body.attributes(), List.of(), body.range());
-        Entries values = decode(topLevel, TOP_LEVEL_SCHEMA, "A price file", body.range().atStart());
+        Entries values =
+                decode(topLevel, TOP_LEVEL_SCHEMA, "A price file", body.range().atStart());
         Body blocks = new Body(List.of(), body.blocks(), body.range());
         AllowedNames.check("A price file", blocks, Set.of(), Set.of(PRICE), problems::add);
         List<Price> prices = new ArrayList<>();
@@ -89,7 +93,10 @@ public final class PriceFile {
 
     private Optional<Price> parsePrice(Block block) {
         if (block.labels().size() != 1) {
-            problems.error("Missing driver name", "A price block needs one label, the driver's name: price \"aws\" { ... }.", block.header());
+            problems.error(
+                    "Missing driver name",
+                    "A price block needs one label, the driver's name: price \"aws\" { ... }.",
+                    block.header());
             return Optional.empty();
         }
         String driver = block.labels().getFirst().text();
@@ -108,7 +115,9 @@ public final class PriceFile {
         if (block.body().attribute(HOUR).isPresent()
                 == block.body().attribute(MONTH).isPresent()) {
             problems.error(
-                    "Invalid price", block.title() + " must set exactly one of \"hour\" and \"month\".", block.header());
+                    "Invalid price",
+                    block.title() + " must set exactly one of \"hour\" and \"month\".",
+                    block.header());
         }
         TreeMap<String, Value> settings = new TreeMap<>(values.entries());
         settings.keySet().removeAll(Set.of(HOUR, MONTH));

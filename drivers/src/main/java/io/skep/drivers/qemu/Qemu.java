@@ -27,7 +27,8 @@ interface Qemu {
             String text = (result.stderr().isBlank() ? result.stdout() : result.stderr()).strip();
             String tail = text.substring(Math.max(0, text.length() - 300));
             throw new RemoteException(
-                    command.args().getFirst() + " failed: " + (tail.isEmpty() ? "exit status " + result.exitCode() : tail),
+                    command.args().getFirst() + " failed: "
+                            + (tail.isEmpty() ? "exit status " + result.exitCode() : tail),
                     false);
         }
     }

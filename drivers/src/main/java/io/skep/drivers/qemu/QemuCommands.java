@@ -34,8 +34,10 @@ final class QemuCommands {
      * Starts the machine and exits once it runs in the background. The machine uses KVM if that is allowed and
      * available, and CPU emulation otherwise.
      */
-    static QemuCommand start(QemuDirectory directory, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
-        List<String> args = new ArrayList<>(List.of("qemu-system-x86_64", "-name", directory.name(), "-machine", "q35"));
+    static QemuCommand start(
+            QemuDirectory directory, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
+        List<String> args =
+                new ArrayList<>(List.of("qemu-system-x86_64", "-name", directory.name(), "-machine", "q35"));
         if (settings.kvm()) {
             args.addAll(List.of("-accel", "kvm"));
         }

@@ -32,11 +32,13 @@ record QemuDirectories(Path home) {
         if (storedTag.equals(Optional.of(tag))) {
             return Optional.of(directory);
         }
-        String ownerDescription = storedTag.map(other -> "it belongs to " + other.address() + " of topology \""
+        String ownerDescription = storedTag
+                .map(other -> "it belongs to " + other.address() + " of topology \""
                         + other.owner().topology() + "\" with lineage "
                         + other.owner().lineage())
                 .orElse("skep did not create it");
-        throw new ForeignHost("The directory " + path + " already exists, and " + ownerDescription + ". Remove it, or rename this topology with skep { name = \"...\" }.");
+        throw new ForeignHost("The directory " + path + " already exists, and " + ownerDescription
+                + ". Remove it, or rename this topology with skep { name = \"...\" }.");
     }
 
     List<QemuDirectory> all() {

@@ -103,7 +103,8 @@ public final class QemuDriver implements Driver, PowerControl {
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         QemuSettings settings = QemuSettings.of(site.settings());
         QemuMachine machine = new QemuMachine(qemu, directories, site);
-        boolean complete = directories.find(tag).filter(QemuDirectory::isComplete).isPresent();
+        boolean complete =
+                directories.find(tag).filter(QemuDirectory::isComplete).isPresent();
         Optional<Path> image = complete
                 ? Optional.empty()
                 : Optional.of(settings.machine().image().fetch(site, cache.resolve("images")));
@@ -124,7 +125,9 @@ public final class QemuDriver implements Driver, PowerControl {
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(
-                                "The virtual machine of host " + tag.name() + " stopped immediately after starting. See its console log: " + directory.consoleLog(),
+                                "The virtual machine of host " + tag.name()
+                                        + " stopped immediately after starting. See its console log: "
+                                        + directory.consoleLog(),
                                 false)));
         return host;
     }
@@ -142,7 +145,8 @@ public final class QemuDriver implements Driver, PowerControl {
             return;
         }
         if (desired == Power.ON && !directory.get().isComplete()) {
-            throw new UserError("The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
+            throw new UserError(
+                    "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
         }
         switch (desired) {
             case ON -> create(site, tag);

@@ -39,8 +39,9 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
      */
     void create(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
         VmSettings machine = settings.machine();
-        Set<String> usedAddresses =
-                directories.of(tag.owner()).stream().map(QemuDirectory::privateAddress).collect(Collectors.toSet());
+        Set<String> usedAddresses = directories.of(tag.owner()).stream()
+                .map(QemuDirectory::privateAddress)
+                .collect(Collectors.toSet());
         String address = machine.address().orElseGet(() -> VmAddresses.firstFree(machine.subnet(), usedAddresses));
         Entries metadata = Entries.NONE.with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address));
         QemuDirectory directory = new QemuDirectory(MachineDirectory.create(directories.of(tag), tag, metadata));
@@ -48,8 +49,7 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
             boolean isQcow2 = Qcow2.isQcow2(image);
             qemu.runChecked(QemuCommands.createDisk(image, isQcow2, directory.disk(), machine.disk()));
         } catch (IOException e) {
-            throw new RemoteException(
-                    "Cannot create the disk of host " + tag.name() + ": " + e.getMessage(), false, e);
+            throw new RemoteException("Cannot create the disk of host " + tag.name() + ": " + e.getMessage(), false, e);
         }
         writeSeed(directory, tag, settings).saveMetadata(QemuDirectory.COMPLETE, Values.bool(true));
     }
@@ -78,8 +78,8 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
         if (port == 0 || !FreePort.isFree(port)) {
             port = FreePort.choose(usedPorts, tag);
         }
-        QemuDirectory updated =
-                seeded.saveMetadata(QemuDirectory.SSH_PORT, Values.number(port)).saveMetadata(QemuDirectory.SETTINGS, desired);
+        QemuDirectory updated = seeded.saveMetadata(QemuDirectory.SSH_PORT, Values.number(port))
+                .saveMetadata(QemuDirectory.SETTINGS, desired);
         NoCloudSeed.Lan lan = settings.machine().lan(updated.privateAddress());
         qemu.runChecked(QemuCommands.start(updated, settings, lan, port, tag.owner()));
     }
@@ -105,7 +105,9 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
                 settings.machine().lan(directory.privateAddress()));
         AtomicFile.write(directory.seed(), seed.image());
         Value publicHostKey = Values.text(hostKey.publicLine());
-        return directory.saveMetadata(QemuDirectory.HOST_KEY, publicHostKey).saveMetadata(QemuDirectory.LOGIN, Values.text(authorizedKey));
+        return directory
+                .saveMetadata(QemuDirectory.HOST_KEY, publicHostKey)
+                .saveMetadata(QemuDirectory.LOGIN, Values.text(authorizedKey));
     }
 
     /** Shuts the machine down gracefully, and forces it off if that times out. */
@@ -124,7 +126,10 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
     void powerOff(QemuDirectory directory) throws RemoteException, InterruptedException {
         qemu.sendQmp(directory.socket(), "quit");
         if (!RetryPolicy.ofAttempts(101, Duration.ofMillis(100)).await(() -> !isRunning(directory))) {
-            throw new RemoteException("The QEMU process of the machine in " + directory.path() + " did not exit. See the PID file in that directory", true);
+            throw new RemoteException(
+                    "The QEMU process of the machine in " + directory.path()
+                            + " did not exit. See the PID file in that directory",
+                    true);
         }
     }
 

@@ -26,7 +26,8 @@ final class QemuProcess implements Qemu {
         try {
             return LocalProcess.quiet(command.args(), Duration.ofMinutes(2)).run();
         } catch (IOException e) {
-            throw new UserError("Cannot run QEMU (" + e.getMessage() + "). To install it, run: apt-get install qemu-system-x86 qemu-utils");
+            throw new UserError("Cannot run QEMU (" + e.getMessage()
+                    + "). To install it, run: apt-get install qemu-system-x86 qemu-utils");
         }
     }
 

@@ -11,17 +11,12 @@ import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.drivers.virtualbox.VirtualBoxDriver;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.schema.Labels;
-import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
 
 /**
  * The registry of drivers. A new built-in driver is a package and one entry here. One that needs large libraries is a
@@ -70,7 +65,8 @@ public final class Drivers {
         if (loaded != null) {
             return loaded;
         }
-        Driver driver = DIRECTORIES.load(name)
+        Driver driver = DIRECTORIES
+                .load(name)
                 .orElseThrow(() -> new UserError(
                         "Unknown driver \"" + name + "\". Available drivers: " + String.join(", ", names()) + "."));
         register(driver);
@@ -87,5 +83,4 @@ public final class Drivers {
         names.addAll(BY_NAME.keySet());
         return names;
     }
-
 }

@@ -36,13 +36,16 @@ final class IsolatedDriver {
     static Driver load(String name, Path directory) {
         // Never closed, because the driver may load classes for as long as skep runs.
         URLClassLoader loader = new URLClassLoader(name, listJars(directory), new SkepOnlyClassLoader());
-        Optional<Driver> driver =
-                withContextClassLoader(loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
+        Optional<Driver> driver = withContextClassLoader(
+                loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
         if (driver.isEmpty()) {
-            throw new UserError("The directory " + directory + " contains no driver. One of its jars must declare the driver in" + " META-INF/services/io.skep.drivers.Driver.");
+            throw new UserError(
+                    "The directory " + directory + " contains no driver. One of its jars must declare the driver in"
+                            + " META-INF/services/io.skep.drivers.Driver.");
         }
         if (!driver.get().name().equals(name)) {
-            throw new UserError("The directory " + directory + " contains the driver \"" + driver.get().name() + "\". Rename the directory to match the driver.");
+            throw new UserError("The directory " + directory + " contains the driver \""
+                    + driver.get().name() + "\". Rename the directory to match the driver.");
         }
         return (Driver) Proxy.newProxyInstance(
                 Driver.class.getClassLoader(),

@@ -39,8 +39,10 @@ public final class DataPathPortWarning implements OrderRule {
                         Drivers.named(driver).settings().attribute("ssh_from").isPresent())
                 .map(driver -> Diagnostic.warning(
                                 "Overlay network traffic may be blocked",
-                                "The swarm has data_path_port = " + port + ", but the firewall that the " + driver + " driver creates opens " + DEFAULT_PORT + "/udp between hosts.")
-                        .withHint("Remove data_path_port, or add your own firewall rule that opens " + port + "/udp between the hosts."))
+                                "The swarm has data_path_port = " + port + ", but the firewall that the " + driver
+                                        + " driver creates opens " + DEFAULT_PORT + "/udp between hosts.")
+                        .withHint("Remove data_path_port, or add your own firewall rule that opens " + port
+                                + "/udp between the hosts."))
                 .toList();
     }
 }

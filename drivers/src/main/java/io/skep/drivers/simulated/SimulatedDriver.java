@@ -69,10 +69,12 @@ public final class SimulatedDriver implements Driver, PowerControl {
         List<String> problems = new ArrayList<>();
         Values.textOf(settings, "image")
                 .filter(image -> !IMAGES.contains(image))
-                .ifPresent(image -> problems.add("Unknown image \"" + image + "\". Valid images: " + String.join(", ", new TreeSet<>(IMAGES)) + "."));
+                .ifPresent(image -> problems.add("Unknown image \"" + image + "\". Valid images: "
+                        + String.join(", ", new TreeSet<>(IMAGES)) + "."));
         for (String fault : Values.entriesOf(settings, "faults").entries().keySet()) {
             if (!FAULT_NAMES.contains(fault)) {
-                problems.add("Unknown fault \"" + fault + "\". Valid faults: " + String.join(", ", new TreeSet<>(FAULT_NAMES)) + ".");
+                problems.add("Unknown fault \"" + fault + "\". Valid faults: "
+                        + String.join(", ", new TreeSet<>(FAULT_NAMES)) + ".");
             }
         }
         return problems;
@@ -80,7 +82,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<SimulatedMachine> machine = SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
+        Optional<SimulatedMachine> machine =
+                SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
         machine.ifPresent(each -> rejectForeign(each, tag));
         return machine.map(each -> toFound(site, each));
     }
@@ -99,7 +102,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Found> existing = find(site, tag);
         // A machine created by an earlier release stays keyless, because its team has never had to share a key.
-        boolean keyless = existing.isPresent() && SimulatedMachines.requireOpen(site.ownFolder()).needsNoKey(tag);
+        boolean keyless = existing.isPresent()
+                && SimulatedMachines.requireOpen(site.ownFolder()).needsNoKey(tag);
         String faults = encodeFaults(Values.entriesOf(site.settings(), "faults"));
         return toFound(
                 site,
@@ -124,7 +128,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<SimulatedMachine> machine = SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
+        Optional<SimulatedMachine> machine =
+                SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
         if (machine.filter(each -> each.tag().equals(tag)).isPresent()) {
             SimulatedMachines.requireOpen(site.ownFolder()).remove(tag);
         }
@@ -142,7 +147,10 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     private static void rejectForeign(SimulatedMachine machine, HostTag tag) {
         if (!machine.tag().equals(tag)) {
-            throw new ForeignHost("A simulated machine for " + tag.name() + " already exists, and it belongs to " + machine.tag().address() + " of topology " + machine.tag().owner().topology() + " (lineage " + machine.tag().owner().lineage() + "). Rename one of the hosts.");
+            throw new ForeignHost("A simulated machine for " + tag.name() + " already exists, and it belongs to "
+                    + machine.tag().address() + " of topology "
+                    + machine.tag().owner().topology() + " (lineage "
+                    + machine.tag().owner().lineage() + "). Rename one of the hosts.");
         }
     }
 
@@ -153,10 +161,11 @@ public final class SimulatedDriver implements Driver, PowerControl {
     private static Found toFound(Site site, SimulatedMachine machine) {
         Optional<Path> key = Optional.of(loginKey(site).file().toAbsolutePath())
                 .filter(_ -> !machine.authorizedKey().isEmpty());
-        Endpoint endpoint =
-                new Endpoint(machine.address(), 22, "root", key, new HostTrust.PublicKey(HOST_KEY_PREFIX + machine.number()));
-        Entries settings =
-                machine.image().equals(DEFAULT_IMAGE) ? Entries.NONE : Entries.NONE.with("image", Values.text(machine.image()));
+        Endpoint endpoint = new Endpoint(
+                machine.address(), 22, "root", key, new HostTrust.PublicKey(HOST_KEY_PREFIX + machine.number()));
+        Entries settings = machine.image().equals(DEFAULT_IMAGE)
+                ? Entries.NONE
+                : Entries.NONE.with("image", Values.text(machine.image()));
         return new Found(
                 "simulated-" + machine.number(),
                 !machine.isOff() && (key.isEmpty() || loginKey(site).exists()),

@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param bootedAt when the machine starts responding; {@link #NEVER} while it is off
  * @param authorizedKey the public SSH key that may log in; empty for machines of earlier releases, which need none
  */
-public record SimulatedMachine(int number, HostTag tag, String image, String faults, Instant bootedAt, String authorizedKey) {
+public record SimulatedMachine(
+        int number, HostTag tag, String image, String faults, Instant bootedAt, String authorizedKey) {
 
     /** A time after the end of any simulation. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");

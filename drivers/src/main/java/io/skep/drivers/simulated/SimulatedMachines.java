@@ -46,7 +46,11 @@ public final class SimulatedMachines {
      * @param onDestroyed called for each machine that is destroyed
      */
     public SimulatedMachines(
-            SortedMap<String, String> stored, SimulationStore store, Supplier<Instant> clock, Fate faultInjector, Consumer<SimulatedMachine> onDestroyed) {
+            SortedMap<String, String> stored,
+            SimulationStore store,
+            Supplier<Instant> clock,
+            Fate faultInjector,
+            Consumer<SimulatedMachine> onDestroyed) {
         this.store = store;
         this.clock = clock;
         this.faultInjector = faultInjector;
@@ -131,7 +135,8 @@ public final class SimulatedMachines {
         return machine;
     }
 
-    private synchronized SimulatedMachine createOrUpdate(HostTag tag, String image, String faults, Duration bootTime, String key) {
+    private synchronized SimulatedMachine createOrUpdate(
+            HostTag tag, String image, String faults, Duration bootTime, String key) {
         SimulatedMachine existing = byName.get(nameFor(tag));
         Instant booted = existing == null || existing.isOff() ? clock.get().plus(bootTime) : existing.bootedAt();
         SimulatedMachine machine = existing == null
@@ -160,7 +165,13 @@ public final class SimulatedMachines {
         SimulatedMachine existing = byName.get(nameFor(tag));
         if (existing != null && existing.isOff() == (desired == Power.ON)) {
             Instant booted = desired == Power.ON ? clock.get() : SimulatedMachine.NEVER;
-            save(new SimulatedMachine(existing.number(), existing.tag(), existing.image(), existing.faults(), booted, existing.authorizedKey()));
+            save(new SimulatedMachine(
+                    existing.number(),
+                    existing.tag(),
+                    existing.image(),
+                    existing.faults(),
+                    booted,
+                    existing.authorizedKey()));
         }
     }
 

@@ -21,7 +21,8 @@ public final class ConcurrencyLimiter {
     public static Found create(Driver driver, Site site, HostTag tag) throws RemoteException, InterruptedException {
         Semaphore permits = PERMITS_BY_DRIVER.computeIfAbsent(driver.name(), _ -> new Semaphore(driver.atOnce(), true));
         if (!permits.tryAcquire()) {
-            site.say("Waiting: the " + driver.name() + " driver creates at most " + driver.atOnce() + " hosts at a time");
+            site.say("Waiting: the " + driver.name() + " driver creates at most " + driver.atOnce()
+                    + " hosts at a time");
             permits.acquire();
         }
         try {

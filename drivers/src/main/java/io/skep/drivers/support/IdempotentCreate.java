@@ -17,7 +17,8 @@ public final class IdempotentCreate {
     private IdempotentCreate() {}
 
     /** Returns the resource that {@code find} returns, or else the one that {@code create} returns. */
-    public static <T> T findOrCreate(ApiCall<Optional<T>> find, ApiCall<T> create) throws RemoteException, InterruptedException {
+    public static <T> T findOrCreate(ApiCall<Optional<T>> find, ApiCall<T> create)
+            throws RemoteException, InterruptedException {
         Optional<T> existing = find.call();
         if (existing.isPresent()) {
             return existing.get();

@@ -45,7 +45,8 @@ record FirstBootConfig(Site site) {
             return Optional.empty();
         }
         return Optional.of(settings.sharedFolders().keySet().stream()
-                .map(mountPoint -> "  - [ \"" + shareName(mountPoint) + "\", \"" + mountPoint + "\", vboxsf, nofail ]\n")
+                .map(mountPoint ->
+                        "  - [ \"" + shareName(mountPoint) + "\", \"" + mountPoint + "\", vboxsf, nofail ]\n")
                 .collect(Collectors.joining("", "#cloud-config\nmounts:\n", "")));
     }
 }

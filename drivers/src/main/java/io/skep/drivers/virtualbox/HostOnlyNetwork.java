@@ -42,10 +42,12 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
      * Returns the network, creating it or completing its setup if necessary. Only one process may call this at a time.
      */
     static HostOnlyNetwork ensure(VBoxManage vbox) throws RemoteException, InterruptedException {
-        Map<String, String> interfaces = INTERFACE_ENTRY.matcher(vbox.runChecked(VBoxCommands.listHostOnlyInterfaces()))
+        Map<String, String> interfaces = INTERFACE_ENTRY
+                .matcher(vbox.runChecked(VBoxCommands.listHostOnlyInterfaces()))
                 .results()
                 .collect(Collectors.toMap(match -> match.group(1), match -> match.group(2)));
-        List<String> extraData = vbox.runChecked(VBoxCommands.listExtraData("global")).lines().toList();
+        List<String> extraData =
+                vbox.runChecked(VBoxCommands.listExtraData("global")).lines().toList();
         Optional<String> ownInterface = interfaces.keySet().stream()
                 .filter(name -> extraData.contains("Key: " + EXTRA_DATA_KEY + ", Value: " + name))
                 .findFirst();
@@ -66,9 +68,10 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
         return CANDIDATE_ADDRESSES.stream()
                 .filter(address -> taken.stream().noneMatch(subnetOf(address)::overlaps))
                 .findFirst()
-                .orElseThrow(
-                        () -> new UserError(
-                                "Cannot create a host-only network: VirtualBox allows 192.168.57.0 to 192.168.63.255, and all of it" + " is in use on this machine. Set adapter and subnet to use an existing interface." + " Run `VBoxManage list hostonlyifs` to list the interfaces."));
+                .orElseThrow(() -> new UserError(
+                        "Cannot create a host-only network: VirtualBox allows 192.168.57.0 to 192.168.63.255, and all of it"
+                                + " is in use on this machine. Set adapter and subnet to use an existing interface."
+                                + " Run `VBoxManage list hostonlyifs` to list the interfaces."));
     }
 
     private static Cidr subnetOf(String address) {
@@ -92,7 +95,9 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
         String output = vbox.runChecked(VBoxCommands.createHostOnly());
         Matcher matcher = CREATED_MESSAGE.matcher(output);
         if (!matcher.find()) {
-            throw new RemoteException("Cannot find the name of the new host-only interface in the output of VBoxManage: " + output, false);
+            throw new RemoteException(
+                    "Cannot find the name of the new host-only interface in the output of VBoxManage: " + output,
+                    false);
         }
         vbox.runChecked(VBoxCommands.setExtraData("global", EXTRA_DATA_KEY, matcher.group(1)));
         return matcher.group(1);

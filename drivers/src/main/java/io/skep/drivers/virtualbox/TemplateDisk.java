@@ -29,8 +29,7 @@ record TemplateDisk(VBoxManage vboxManage, Path cache) {
                 return disk;
             });
         } catch (IOException e) {
-            throw new UserError(
-                    "Cannot create a disk from the image " + image.source() + ": " + e.getMessage(), e);
+            throw new UserError("Cannot create a disk from the image " + image.source() + ": " + e.getMessage(), e);
         }
     }
 

@@ -76,9 +76,12 @@ final class VBoxCommands {
         List<String> args = new ArrayList<>(List.of("modifyvm", id, "--rtc-use-utc", "on", "--graphicscontroller"));
         args.addAll(List.of("vmsvga", "--vram", "16", "--audio-enabled", "off"));
         args.addAll(List.of("--uart1", "0x3F8", "4", "--uart-mode1", "file", console.toString()));
-        args.addAll(List.of("--nic1", "nat", "--nic-type1", "virtio", "--mac-address1", withoutColons(lan.externalMac())));
+        args.addAll(
+                List.of("--nic1", "nat", "--nic-type1", "virtio", "--mac-address1", withoutColons(lan.externalMac())));
         args.addAll(List.of("--natpf1", forwardingRule(SSH_RULE, sshPort + ":22")));
-        settings.machine().publishedPorts().forEach(port -> args.addAll(List.of("--natpf1", forwardingRule("port " + port, port))));
+        settings.machine()
+                .publishedPorts()
+                .forEach(port -> args.addAll(List.of("--natpf1", forwardingRule("port " + port, port))));
         settings.adapter()
                 .ifPresentOrElse(
                         name -> args.addAll(List.of("--nic2", "hostonly", "--host-only-adapter2", name)),
@@ -128,7 +131,16 @@ final class VBoxCommands {
 
     static VBoxCommand addStorageController(String id) {
         return VBoxCommand.of(
-                "storagectl", id, "--name", STORAGE_CONTROLLER, "--add", "virtio", "--controller", "VirtIO", "--bootable", "on");
+                "storagectl",
+                id,
+                "--name",
+                STORAGE_CONTROLLER,
+                "--add",
+                "virtio",
+                "--controller",
+                "VirtIO",
+                "--bootable",
+                "on");
     }
 
     /** Creates a differencing disk on top of a base disk. */

@@ -17,7 +17,8 @@ interface VBoxManage {
     default String runChecked(VBoxCommand command) throws RemoteException, InterruptedException {
         CommandResult result = run(command);
         if (!result.isSuccess()) {
-            throw new RemoteException("VBoxManage " + command.args().getFirst() + " failed: " + failureReason(result), false);
+            throw new RemoteException(
+                    "VBoxManage " + command.args().getFirst() + " failed: " + failureReason(result), false);
         }
         return result.stdout().strip();
     }

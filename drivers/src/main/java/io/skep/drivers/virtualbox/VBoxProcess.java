@@ -52,7 +52,8 @@ record VBoxProcess(String program) implements VBoxManage {
             return LocalProcess.quiet(args, command.timeout()).run();
         } catch (IOException e) {
             throw new DriverUnavailableException(
-                    "Cannot start VBoxManage (" + e.getMessage() + "). Install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
+                    "Cannot start VBoxManage (" + e.getMessage()
+                            + "). Install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
         }
     }
 
@@ -63,6 +64,8 @@ record VBoxProcess(String program) implements VBoxManage {
         if (!(output.stdout() + output.stderr()).contains("vboxdrv")) {
             return Optional.empty();
         }
-        return Optional.of("VirtualBox's kernel driver is not loaded, so no virtual machine can run on this machine." + " Install the packages virtualbox-dkms and linux-headers-amd64, or run `/sbin/vboxconfig`." + " Then run `modprobe vboxdrv`.");
+        return Optional.of("VirtualBox's kernel driver is not loaded, so no virtual machine can run on this machine."
+                + " Install the packages virtualbox-dkms and linux-headers-amd64, or run `/sbin/vboxconfig`."
+                + " Then run `modprobe vboxdrv`.");
     }
 }

@@ -72,7 +72,8 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
-        for (VirtualMachine machine : VirtualMachines.list(vboxManage).ofTopology(site.owner().topology())) {
+        for (VirtualMachine machine :
+                VirtualMachines.list(vboxManage).ofTopology(site.owner().topology())) {
             hosts.add(new Tagged(machine.tag().orElseThrow(), machine.toFound(loginKey(site))));
         }
         return hosts;
@@ -95,7 +96,8 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         }
         withLock(() -> {
             if (!complete) {
-                createMachine(site, tag, settings, base.ensure(settings.machine().image(), site));
+                createMachine(
+                        site, tag, settings, base.ensure(settings.machine().image(), site));
             }
             return new VmPower(vboxManage, site).ensureRunning(tag, settings);
         });
@@ -105,13 +107,17 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(
-                                "The virtual machine of host " + tag.name() + " is " + machine.state() + " immediately after starting. Its console log is in " + machine.directory(),
+                                "The virtual machine of host " + tag.name() + " is " + machine.state()
+                                        + " immediately after starting. Its console log is in " + machine.directory(),
                                 false)));
         return host;
     }
 
     private boolean isComplete(HostTag tag) throws RemoteException, InterruptedException {
-        return VirtualMachines.list(vboxManage).find(tag).filter(VirtualMachine::isComplete).isPresent();
+        return VirtualMachines.list(vboxManage)
+                .find(tag)
+                .filter(VirtualMachine::isComplete)
+                .isPresent();
     }
 
     private void createMachine(Site site, HostTag tag, VirtualBoxSettings settings, Path base)
@@ -136,7 +142,8 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
             return;
         }
         if (desired == Power.ON && !machine.get().isComplete()) {
-            throw new UserError("The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
+            throw new UserError(
+                    "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
         }
         switch (desired) {
             case ON -> create(site, tag);

@@ -55,12 +55,15 @@ record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMa
         List<String> problems = new ArrayList<>(VmSettings.validate(settings));
         Values.textMapOf(settings, "folders").keySet().stream()
                 .filter(mountPoint -> !mountPoint.matches("/[A-Za-z0-9._/-]+"))
-                .forEach(mountPoint -> problems.add(
-                        "folders: \"" + mountPoint + "\" is not a valid mount point. Use an absolute path such as \"/src\"."));
+                .forEach(mountPoint -> problems.add("folders: \"" + mountPoint
+                        + "\" is not a valid mount point. Use an absolute path such as \"/src\"."));
         if (isHostOnly(settings)) {
             Stream.of("adapter", "subnet", "address")
                     .filter(name -> Values.textOf(settings, name).isPresent())
-                    .forEach(name -> problems.add(name + ": cannot be set together with host_only, which chooses it automatically. Remove one of them."));
+                    .forEach(
+                            name -> problems.add(
+                                    name
+                                            + ": cannot be set together with host_only, which chooses it automatically. Remove one of them."));
         }
         return problems;
     }

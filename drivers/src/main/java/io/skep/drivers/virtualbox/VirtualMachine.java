@@ -44,7 +44,10 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     /** Parses the output of {@link VBoxCommands#showInfo} and {@link VBoxCommands#listExtraData}. */
     static VirtualMachine parse(String properties, String metadata) {
         Map<String, String> extraData = parsePairs(EXTRA_DATA_LINE, metadata);
-        return new VirtualMachine(parsePairs(PROPERTY_LINE, properties), entries(extraData.get(METADATA)), entries(extraData.get(ACCESS)));
+        return new VirtualMachine(
+                parsePairs(PROPERTY_LINE, properties),
+                entries(extraData.get(METADATA)),
+                entries(extraData.get(ACCESS)));
     }
 
     private static Map<String, String> parsePairs(Pattern pattern, String lines) {
@@ -144,7 +147,9 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     Optional<HostTag> tag() {
         return Values.textOf(metadata, "name")
                 .map(name -> new HostTag(
-                        new Ownership(metadataValue("topology"), metadataValue("lineage")), Address.parse(metadataValue("address")), name));
+                        new Ownership(metadataValue("topology"), metadataValue("lineage")),
+                        Address.parse(metadataValue("address")),
+                        name));
     }
 
     /** Describes the apparent owner, as a clause for an error message. */
@@ -170,7 +175,8 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     }
 
     boolean hasSizeOf(VmSettings size) {
-        return property("cpus").equals(Long.toString(size.cpus())) && property("memory").equals(Long.toString(size.memory()));
+        return property("cpus").equals(Long.toString(size.cpus()))
+                && property("memory").equals(Long.toString(size.memory()));
     }
 
     Found toFound(LoginKey key) {

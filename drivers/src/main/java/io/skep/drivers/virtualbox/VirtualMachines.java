@@ -21,7 +21,8 @@ record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
     record Summary(String name, String id) {}
 
     static VirtualMachines list(VBoxManage vboxManage) throws RemoteException, InterruptedException {
-        List<Summary> all = vboxManage.runChecked(VBoxCommands.listMachines())
+        List<Summary> all = vboxManage
+                .runChecked(VBoxCommands.listMachines())
                 .lines()
                 .map(LINE::matcher)
                 .filter(Matcher::matches)
@@ -54,7 +55,9 @@ record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
         }
         for (Summary summary : all) {
             if (summary.name().equals(nameFor(tag))) {
-                throw new ForeignHost("A virtual machine named " + summary.name() + " already exists, and " + read(summary.id()).describeOwner() + ". Remove it with `VBoxManage unregistervm " + summary.id() + " --delete`, or rename this topology with skep { name = \"...\" }.");
+                throw new ForeignHost("A virtual machine named " + summary.name() + " already exists, and "
+                        + read(summary.id()).describeOwner() + ". Remove it with `VBoxManage unregistervm "
+                        + summary.id() + " --delete`, or rename this topology with skep { name = \"...\" }.");
             }
         }
         return Optional.empty();
@@ -97,13 +100,16 @@ record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
             CommandResult info = vboxManage.run(VBoxCommands.showInfo(summary.id()));
             if (info.isSuccess()) {
                 machines.add(VirtualMachine.parse(
-                        info.stdout(), vboxManage.run(VBoxCommands.listExtraData(summary.id())).stdout()));
+                        info.stdout(),
+                        vboxManage.run(VBoxCommands.listExtraData(summary.id())).stdout()));
             }
         }
         return machines;
     }
 
     VirtualMachine read(String id) throws RemoteException, InterruptedException {
-        return VirtualMachine.parse(vboxManage.runChecked(VBoxCommands.showInfo(id)), vboxManage.runChecked(VBoxCommands.listExtraData(id)));
+        return VirtualMachine.parse(
+                vboxManage.runChecked(VBoxCommands.showInfo(id)),
+                vboxManage.runChecked(VBoxCommands.listExtraData(id)));
     }
 }

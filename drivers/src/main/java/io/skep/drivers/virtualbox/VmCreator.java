@@ -37,13 +37,20 @@ record VmCreator(VBoxManage vbox, VirtualMachines machines, Site site) {
         NoCloudSeed.Lan lan = settings.machine().lan(address);
         vbox.runChecked(VBoxCommands.resize(id, settings.machine()));
         vbox.runChecked(VBoxCommands.configureHardware(
-                id, settings, lan, "skep-" + VirtualMachines.sanitizeName(tag.owner().topology()), port, machine.consoleLog()));
+                id,
+                settings,
+                lan,
+                "skep-" + VirtualMachines.sanitizeName(tag.owner().topology()),
+                port,
+                machine.consoleLog()));
         for (Map.Entry<String, String> sharedFolder : settings.sharedFolders().entrySet()) {
-            vbox.runChecked(VBoxCommands.addSharedFolder(id, FirstBootConfig.shareName(sharedFolder.getKey()), site.path(sharedFolder.getValue())));
+            vbox.runChecked(VBoxCommands.addSharedFolder(
+                    id, FirstBootConfig.shareName(sharedFolder.getKey()), site.path(sharedFolder.getValue())));
         }
         vbox.runChecked(VBoxCommands.addStorageController(id));
         vbox.runChecked(VBoxCommands.cloneDisk(baseDisk, machine.disk()));
-        vbox.runChecked(VBoxCommands.enlargeDisk(machine.disk(), settings.machine().disk()));
+        vbox.runChecked(
+                VBoxCommands.enlargeDisk(machine.disk(), settings.machine().disk()));
         vbox.runChecked(VBoxCommands.attachDisk(id, machine.disk()));
         String access = new FirstBootConfig(site).prepare(machine, tag, settings, address);
         vbox.runChecked(VBoxCommands.attachSeed(id, machine.seed()));

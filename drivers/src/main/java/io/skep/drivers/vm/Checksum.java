@@ -36,7 +36,8 @@ record Checksum(String hex) {
     /** Throws a {@link UserError} if the file does not match this checksum. */
     void verify(Path file, String source) {
         if (!matches(file)) {
-            throw new UserError("The image " + source + " does not match its checksum (" + hex.substring(0, 12) + "...). Correct the checksum or image setting.");
+            throw new UserError("The image " + source + " does not match its checksum (" + hex.substring(0, 12)
+                    + "...). Correct the checksum or image setting.");
         }
     }
 

@@ -49,7 +49,8 @@ public record CloudImage(String source, Optional<String> checksum) {
             if (isRemote(source)) {
                 // Include the checksum: a file downloaded with another checksum, or with none, was never verified
                 // against this one.
-                return Checksum.hexDigest("SHA-256", source + checksum.orElse("")).substring(0, 12);
+                return Checksum.hexDigest("SHA-256", source + checksum.orElse(""))
+                        .substring(0, 12);
             }
             Path file = requireLocalFile(site);
             String fingerprint = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
@@ -90,13 +91,15 @@ public record CloudImage(String source, Optional<String> checksum) {
         String list = checksum.get();
         String lines = isRemote(list) ? Download.fetchText(URI.create(list)) : Files.readString(site.path(list));
         return Optional.of(Checksum.findInList(lines, fileName())
-                .orElseThrow(() -> new UserError("The checksum list " + list + " has no entry for " + fileName() + ". Set checksum to the image's own checksum, or use another image.")));
+                .orElseThrow(() -> new UserError("The checksum list " + list + " has no entry for " + fileName()
+                        + ". Set checksum to the image's own checksum, or use another image.")));
     }
 
     private Path requireLocalFile(Site site) {
         Path file = site.path(source);
         if (!Files.isRegularFile(file)) {
-            throw new UserError("The image " + file + " does not exist. Set image = to the path or URL of a cloud image, or omit it to use Debian's.");
+            throw new UserError("The image " + file
+                    + " does not exist. Set image = to the path or URL of a cloud image, or omit it to use Debian's.");
         }
         return file;
     }
@@ -110,7 +113,6 @@ public record CloudImage(String source, Optional<String> checksum) {
     }
 
     private static String reason(IOException e) {
-        return Optional.ofNullable(e.getMessage())
-                .orElseGet(() -> e.getClass().getSimpleName());
+        return Optional.ofNullable(e.getMessage()).orElseGet(() -> e.getClass().getSimpleName());
     }
 }

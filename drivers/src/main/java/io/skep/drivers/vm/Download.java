@@ -87,16 +87,19 @@ record Download(URI source, Path target, Consumer<String> progress) {
     }
 
     private void write(HttpResponse<?> response, InputStream body, long offset) throws IOException {
-        long size = offset + response.headers().firstValueAsLong("Content-Length").orElse(0);
-        progress.accept(
-                (offset > 0 ? "Downloading the rest of " : "Downloading ") + source + " (" + ((size - offset) >> 20) + " MB)");
+        long size =
+                offset + response.headers().firstValueAsLong("Content-Length").orElse(0);
+        progress.accept((offset > 0 ? "Downloading the rest of " : "Downloading ") + source + " ("
+                + ((size - offset) >> 20) + " MB)");
         long received = offset;
-        try (OutputStream file = Files.newOutputStream(partialFile(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (OutputStream file =
+                Files.newOutputStream(partialFile(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             byte[] buffer = new byte[1 << 18];
             for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
                 file.write(buffer, 0, read);
                 if (size > 0 && (received + read) * 10 / size > received * 10 / size) {
-                    progress.accept("Downloaded " + (received + read) * 10 / size * 10 + "% of " + target.getFileName());
+                    progress.accept(
+                            "Downloaded " + (received + read) * 10 / size * 10 + "% of " + target.getFileName());
                 }
                 received += read;
             }

@@ -27,7 +27,8 @@ public final class FreePort {
                 return port;
             }
         }
-        throw new UserError("No port between " + FIRST_PORT + " and " + (FIRST_PORT + PORT_COUNT) + " is free on this machine.");
+        throw new UserError(
+                "No port between " + FIRST_PORT + " and " + (FIRST_PORT + PORT_COUNT) + " is free on this machine.");
     }
 
     /** Returns whether nothing on this machine listens on a port. */

@@ -37,15 +37,19 @@ public final class IsoImage {
 
     /** Returns the finished image. */
     public byte[] toBytes() {
-        int sectors =
-                FIRST_FILE_SECTOR + files.values().stream().mapToInt(IsoImage::sectorsOf).sum();
+        int sectors = FIRST_FILE_SECTOR
+                + files.values().stream().mapToInt(IsoImage::sectorsOf).sum();
         ByteBuffer image = ByteBuffer.allocate(sectors * SECTOR_SIZE);
         writeVolumeDescriptor(atSector(image, DESCRIPTOR_SECTOR), sectors);
-        atSector(image, DESCRIPTOR_SECTOR + 1).put((byte) 255).put(ascii("CD001")).put((byte) 1);
+        atSector(image, DESCRIPTOR_SECTOR + 1)
+                .put((byte) 255)
+                .put(ascii("CD001"))
+                .put((byte) 1);
         writePathTable(atSector(image, PATH_TABLE_SECTOR), ByteOrder.LITTLE_ENDIAN);
         writePathTable(atSector(image, PATH_TABLE_SECTOR + 1), ByteOrder.BIG_ENDIAN);
         ByteBuffer root = atSector(image, ROOT_SECTOR);
-        root.put(directoryRecord(new byte[] {0}, ROOT_SECTOR, SECTOR_SIZE, DIRECTORY_FLAG)).put(directoryRecord(new byte[] {1}, ROOT_SECTOR, SECTOR_SIZE, DIRECTORY_FLAG));
+        root.put(directoryRecord(new byte[] {0}, ROOT_SECTOR, SECTOR_SIZE, DIRECTORY_FLAG))
+                .put(directoryRecord(new byte[] {1}, ROOT_SECTOR, SECTOR_SIZE, DIRECTORY_FLAG));
         int nextSector = FIRST_FILE_SECTOR;
         for (var file : files.entrySet()) {
             byte[] content = file.getValue();

@@ -44,7 +44,8 @@ public record MachineDirectory(Path path, Entries metadata) {
         Path file = path.resolve(METADATA_FILE);
         try {
             return new MachineDirectory(
-                    path, JsonDecoder.decode(Files.readString(file)) instanceof Entries metadata ? metadata : Entries.NONE);
+                    path,
+                    JsonDecoder.decode(Files.readString(file)) instanceof Entries metadata ? metadata : Entries.NONE);
         } catch (NoSuchFileException e) {
             // Another process may be removing the file, so checking for it first would not help.
             return new MachineDirectory(path, Entries.NONE);
@@ -90,7 +91,8 @@ public record MachineDirectory(Path path, Entries metadata) {
             throw new UserError("Cannot create " + path + ": " + e.getMessage(), e);
         }
         return new MachineDirectory(path, Entries.NONE)
-                .saveMetadata(extraMetadata.with(TOPOLOGY, Values.text(tag.owner().topology()))
+                .saveMetadata(extraMetadata
+                        .with(TOPOLOGY, Values.text(tag.owner().topology()))
                         .with(LINEAGE, Values.text(tag.owner().lineage()))
                         .with(ADDRESS, Values.text(tag.address().toString()))
                         .with(NAME, Values.text(tag.name())));
@@ -99,7 +101,9 @@ public record MachineDirectory(Path path, Entries metadata) {
     /** Saves additional metadata and returns the updated directory. */
     public MachineDirectory saveMetadata(Entries extraMetadata) {
         MachineDirectory changed = new MachineDirectory(path, metadata.overlaidWith(extraMetadata));
-        AtomicFile.write(path.resolve(METADATA_FILE), JsonEncoder.encode(changed.metadata).getBytes(StandardCharsets.UTF_8));
+        AtomicFile.write(
+                path.resolve(METADATA_FILE),
+                JsonEncoder.encode(changed.metadata).getBytes(StandardCharsets.UTF_8));
         return changed;
     }
 

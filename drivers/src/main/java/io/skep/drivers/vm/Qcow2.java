@@ -33,7 +33,8 @@ public final class Qcow2 {
         int version = header.getInt(4);
         boolean plain = header.getLong(8) == 0 && header.getInt(32) == 0;
         if (version < 2 || version > 3 || !plain || (version == 3 && (header.getLong(72) & ~DIRTY) != 0)) {
-            throw new IOException("the image uses unsupported QCOW2 features. To convert it, run:" + " qemu-img convert -O qcow2 OLD NEW");
+            throw new IOException("the image uses unsupported QCOW2 features. To convert it, run:"
+                    + " qemu-img convert -O qcow2 OLD NEW");
         }
         this.file = file;
         this.clusterBits = header.getInt(20);
@@ -75,7 +76,9 @@ public final class Qcow2 {
             for (int entry = 0; entry < entries; entry++) {
                 long diskOffset = ((long) table * entries + entry) << clusterBits;
                 long descriptor = l2Table.getLong(entry * 8);
-                if (diskOffset < size && descriptor != 0 && ((descriptor & COMPRESSED) != 0 || (descriptor & ZERO) == 0)) {
+                if (diskOffset < size
+                        && descriptor != 0
+                        && ((descriptor & COMPRESSED) != 0 || (descriptor & ZERO) == 0)) {
                     ByteBuffer cluster = readCluster(descriptor);
                     cluster.limit((int) Math.min(cluster.capacity(), size - diskOffset));
                     while (cluster.hasRemaining()) {

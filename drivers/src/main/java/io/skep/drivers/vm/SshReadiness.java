@@ -25,7 +25,8 @@ public interface SshReadiness {
             throws RemoteException, InterruptedException {
         if (!RetryPolicy.ofTimeout(timeout, Duration.ofSeconds(1)).await(() -> sendsBanner(endpoint))) {
             throw new RemoteException(
-                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":" + endpoint.port() + " within " + timeout.toMinutes() + " minutes of starting the host",
+                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":"
+                            + endpoint.port() + " within " + timeout.toMinutes() + " minutes of starting the host",
                     true);
         }
     }

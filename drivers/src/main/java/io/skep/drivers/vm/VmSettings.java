@@ -88,8 +88,8 @@ public record VmSettings(
         }
         Values.textOf(settings, "subnet")
                 .filter(text -> VmAddresses.parseSubnet(text).isEmpty())
-                .ifPresent(text ->
-                        problems.add("subnet: \"" + text + "\" is not a valid subnet. Use a value such as \"" + DEFAULT_SUBNET + "\"."));
+                .ifPresent(text -> problems.add("subnet: \"" + text + "\" is not a valid subnet. Use a value such as \""
+                        + DEFAULT_SUBNET + "\"."));
         if (Values.longOf(settings, "memory").orElse(DEFAULT_MEMORY) < 256 * MB) {
             problems.add("memory: a cloud image requires at least \"256m\".");
         }
@@ -100,8 +100,8 @@ public record VmSettings(
         }
         for (String port : Values.textsOf(settings, "publish_ports")) {
             if (!port.matches("\\d{1,5}:\\d{1,5}(/(tcp|udp))?")) {
-                problems.add(
-                        "publish_ports: \"" + port + "\" is not a valid port mapping. Use a value such as \"8080:80\" or \"53:53/udp\".");
+                problems.add("publish_ports: \"" + port
+                        + "\" is not a valid port mapping. Use a value such as \"8080:80\" or \"53:53/udp\".");
             }
         }
         return problems;

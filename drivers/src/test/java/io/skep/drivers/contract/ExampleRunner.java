@@ -31,7 +31,8 @@ public record ExampleRunner(String example, Path directory, Map<String, String> 
      */
     public void run(UnaryOperator<String> edit, Callable<Integer> resourceCount) throws Exception {
         Path exampleDirectory = Path.of(System.getProperty("skep.home"), "examples", example);
-        Files.writeString(directory.resolve("main.hcl"), edit.apply(Files.readString(exampleDirectory.resolve("main.hcl"))));
+        Files.writeString(
+                directory.resolve("main.hcl"), edit.apply(Files.readString(exampleDirectory.resolve("main.hcl"))));
         String planSummary = Files.readAllLines(exampleDirectory.resolve("expected.plan")).stream()
                 .filter(line -> line.startsWith("Plan: "))
                 .findFirst()
@@ -39,7 +40,8 @@ public record ExampleRunner(String example, Path directory, Map<String, String> 
 
         assertThat(runSkep("plan")).contains(planSummary);
         assertThat(resourceCount.call()).isZero();
-        Files.writeString(directory.resolve("main.hcl"), keepOnlyHosts(Files.readString(directory.resolve("main.hcl"))));
+        Files.writeString(
+                directory.resolve("main.hcl"), keepOnlyHosts(Files.readString(directory.resolve("main.hcl"))));
         runSkep("apply", "-auto-approve");
         assertThat(resourceCount.call()).isPositive();
         assertThat(runSkep("plan")).contains("No changes.");
@@ -56,7 +58,8 @@ public record ExampleRunner(String example, Path directory, Map<String, String> 
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(System.getProperty("skep.installation") + "/bin/skep", "-chdir=" + directory));
         command.addAll(List.of(args));
-        CommandResult result = LocalProcess.quiet(command, Duration.ofMinutes(10)).run();
+        CommandResult result =
+                LocalProcess.quiet(command, Duration.ofMinutes(10)).run();
         assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isZero();
         return result.stdout();
     }

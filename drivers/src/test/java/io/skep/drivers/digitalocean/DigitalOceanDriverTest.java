@@ -232,7 +232,8 @@ class DigitalOceanDriverTest extends PoweredContract {
     void encodes_any_address_as_a_valid_tag() {
         HostTag tag = new HostTag(sites().tag("x").owner(), Address.parse("host.worker[\"Böse Nr. 1\"]"), "Böse_1");
         assertThat(DropletTags.of(tag)).matches("[a-z0-9_:-]+");
-        assertThat(DropletTags.parseHostTag(List.of("web", DropletTags.of(tag)))).contains(tag);
+        assertThat(DropletTags.parseHostTag(List.of("web", DropletTags.of(tag))))
+                .contains(tag);
     }
 
     @Tag("slow")

@@ -102,7 +102,8 @@ final class FakeDigitalOcean implements AutoCloseable {
             }
             synchronized (this) {
                 requestLines.add(line);
-                response = handle(exchange, path, content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content));
+                response =
+                        handle(exchange, path, content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content));
             }
             status = exchange.getRequestMethod().equals("DELETE") ? 204 : 200;
         } catch (ApiError e) {
@@ -184,7 +185,8 @@ final class FakeDigitalOcean implements AutoCloseable {
     private Map<String, Object> create(String collection, String kind, JsonNode body) {
         rejectUnknownFields(kind, body);
         Map<String, Object> resource = new TreeMap<>();
-        body.properties().forEach(entry -> resource.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
+        body.properties()
+                .forEach(entry -> resource.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
         String id = kind.equals("tag") ? text(resource, "name") : "" + ++lastId;
         if (kind.equals("droplet")) {
             initDroplet(resource, body, id);

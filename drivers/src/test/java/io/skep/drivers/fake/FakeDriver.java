@@ -101,7 +101,8 @@ public final class FakeDriver implements Driver, PowerControl {
     private Optional<Machine> findMachine(HostTag tag) {
         Optional<Machine> machine = Optional.ofNullable(machines.all().get(FakeMachines.nameFor(tag)));
         if (machine.isPresent() && !machine.get().tag().equals(tag)) {
-            throw new ForeignHost("A machine named " + FakeMachines.nameFor(tag) + " already exists, and it belongs to " + machine.get().tag());
+            throw new ForeignHost("A machine named " + FakeMachines.nameFor(tag) + " already exists, and it belongs to "
+                    + machine.get().tag());
         }
         return machine;
     }

@@ -130,7 +130,9 @@ class GenericDriverTest {
     void rejects_conflicting_or_malformed_settings() {
         assertThat(driver.problems(
                         Values.textEntries(Map.of("host_key", "ssh-ed25519 AAAA", "host_fingerprint", FINGERPRINT))))
-                .containsExactly("Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets host_key and" + " host_fingerprint.");
+                .containsExactly(
+                        "Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets host_key and"
+                                + " host_fingerprint.");
         assertThat(driver.problems(Values.textEntries(Map.of("host_fingerprint", "aa:bb"))))
                 .singleElement()
                 .asString()
@@ -186,7 +188,8 @@ class GenericDriverTest {
                 .containsExactly(
                         "jump 1: password is in plain text. Use a variable with sensitive = true.",
                         "jump 2: only the first jump block can set host, because a host of the topology has its own route.",
-                        "jump 3: neither host nor address is set. Set host to another host of the topology, or address" + " to any other machine.");
+                        "jump 3: neither host nor address is set. Set host to another host of the topology, or address"
+                                + " to any other machine.");
     }
 
     @Test
@@ -273,7 +276,8 @@ class GenericDriverTest {
                     .isInstanceOf(UserError.class)
                     .hasMessageStartingWith(file + ":4: ");
         }
-        assertThatThrownBy(() -> driver.completed(settings.with("ssh_config", Values.text("none")), new LocalFiles(directory)))
+        assertThatThrownBy(() ->
+                        driver.completed(settings.with("ssh_config", Values.text("none")), new LocalFiles(directory)))
                 .hasMessage("File " + directory.resolve("none") + " does not exist");
     }
 
@@ -295,8 +299,9 @@ class GenericDriverTest {
 
         Entries completed = driver.completed(settings, new LocalFiles(directory));
         Credentials defaults = endpointOf(completed.entries()).credentials();
-        Endpoint strict = endpointOf(driver.completed(settings.with("user", Values.text("strict")), new LocalFiles(directory))
-                .entries());
+        Endpoint strict =
+                endpointOf(driver.completed(settings.with("user", Values.text("strict")), new LocalFiles(directory))
+                        .entries());
 
         assertThat(completed.get("key")).isEqualTo(Values.text("~/.ssh/one"));
         assertThat(defaults.keys()).extracting(key -> key.toFile().getName()).containsExactly("one", "two");
@@ -310,7 +315,8 @@ class GenericDriverTest {
     void the_host_key_is_found_in_any_known_hosts_file_and_under_an_alias() throws IOException {
         Files.writeString(directory.resolve("first"), "@revoked * ssh-ed25519 BBBB\n");
         Files.writeString(
-                directory.resolve("second"), "web ssh-ed25519 AAAA\nstolen,box ssh-ed25519 BBBB\nbox ssh-ed25519 CCCC\n");
+                directory.resolve("second"),
+                "web ssh-ed25519 AAAA\nstolen,box ssh-ed25519 BBBB\nbox ssh-ed25519 CCCC\n");
         Files.writeString(
                 directory.resolve("config"),
                 "UserKnownHostsFile ~/first ~/second\nHost tunnel\nPort 2201\nHostKeyAlias box\n");

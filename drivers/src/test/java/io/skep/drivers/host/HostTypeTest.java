@@ -60,7 +60,8 @@ class HostTypeTest {
     private static EvaluatedBlock block(Address address, String driver, Entries settings) {
         Entries body = Entries.of(Map.of("driver", Entries.of(Map.of(driver, settings))));
         SourceRange range = new SourceRange("main.hcl", new SourcePosition(3, 1, 0), new SourcePosition(3, 5, 4));
-        return new EvaluatedBlock(address, body, new TreeMap<>(), new TreeSet<>(), range, new Diagnostics(), Beside.NOTHING);
+        return new EvaluatedBlock(
+                address, body, new TreeMap<>(), new TreeSet<>(), range, new Diagnostics(), Beside.NOTHING);
     }
 
     private static Entries desiredSpec(String... settings) {
@@ -89,7 +90,8 @@ class HostTypeTest {
     private Observed adopt(int port, String id) throws Exception {
         Entries settings = Entries.of(Map.of("address", Values.text("127.0.0.1"), "port", Values.number(port)));
         Entries spec = HostType.resource(block(ALPHA, "generic", settings)).spec();
-        return type.readForImport(context, new RefreshTarget(ALPHA, Optional.of(spec), Optional.empty(), Entries.NONE), id)
+        return type.readForImport(
+                        context, new RefreshTarget(ALPHA, Optional.of(spec), Optional.empty(), Entries.NONE), id)
                 .orElseThrow();
     }
 
@@ -251,7 +253,8 @@ class HostTypeTest {
         create(spec);
         assertThat(type.planSteps(new Change.Forget(ALPHA, "gone"), DesiredSpecsPlanContext.empty()))
                 .isEmpty();
-        assertThat(type.planSteps(new Change.NoOp(ALPHA), DesiredSpecsPlanContext.empty())).isEmpty();
+        assertThat(type.planSteps(new Change.NoOp(ALPHA), DesiredSpecsPlanContext.empty()))
+                .isEmpty();
         Step destroy = onlyStep(new Change.Delete(ALPHA, spec, "no longer in the configuration"));
         assertThat(destroy.title()).isEqualTo("Destroy host alpha (fake)");
         destroy.run(context);
@@ -273,10 +276,14 @@ class HostTypeTest {
         Difference stopped = new Difference("ready", Values.bool(false), Values.bool(true), false);
         Difference resized = new Difference("access.size", Values.text("s"), Values.text("l"), false);
 
-        assertThat(type.planSteps(new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(stopped)), DesiredSpecsPlanContext.empty()))
+        assertThat(type.planSteps(
+                        new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(stopped)),
+                        DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)", "Wait for host alpha");
-        assertThat(type.planSteps(new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(resized)), DesiredSpecsPlanContext.empty()))
+        assertThat(type.planSteps(
+                        new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(resized)),
+                        DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)");
     }
@@ -286,7 +293,8 @@ class HostTypeTest {
         Entries spec = HostType.resource(block(ALPHA, "qemu", Entries.NONE)).spec();
         Difference larger = new Difference("access[\"memory\"]", Values.number(1), Values.number(2), false);
 
-        assertThat(type.planSteps(new Change.Update(ALPHA, spec, spec, List.of(larger)), DesiredSpecsPlanContext.empty()))
+        assertThat(type.planSteps(
+                        new Change.Update(ALPHA, spec, spec, List.of(larger)), DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (qemu)", "Wait for host alpha");
     }

@@ -96,7 +96,8 @@ final class FakeDocker implements DockerCli {
                         .collect(Collectors.joining("\n")));
             case "inspect" -> success(Objects.requireNonNull(networks.get(args.getLast())).subnet);
             case "create" -> {
-                Network created = new Network("n" + ++lastId, args.getLast(), labels(args), optionValue("--subnet", args));
+                Network created =
+                        new Network("n" + ++lastId, args.getLast(), labels(args), optionValue("--subnet", args));
                 networks.put(created.id, created);
                 yield success(created.id);
             }

@@ -21,8 +21,9 @@ class LabCommandsTest {
     private static final HostTag TAG =
             new HostTag(new Ownership("shop", "0b1c"), Address.each("host", "worker", "charlie"), "charlie");
 
-    private static final String LABELS_FORMAT = "'{{.ID}}\t{{.Label \"io.skep.topology\"}}\t{{.Label \"io.skep.lineage\"}}\t"
-            + "{{.Label \"io.skep.address\"}}\t";
+    private static final String LABELS_FORMAT =
+            "'{{.ID}}\t{{.Label \"io.skep.topology\"}}\t{{.Label \"io.skep.lineage\"}}\t"
+                    + "{{.Label \"io.skep.address\"}}\t";
 
     private static String create(Entries settings, boolean publishSsh) {
         return LabCommands.create(new LabCommands.ContainerSpec(
@@ -107,7 +108,8 @@ class LabCommandsTest {
                         .toString())
                 .endsWith(" --label io.skep.topology=shop --subnet 10.10.10.0/24 skep-shop");
         assertThat(LabCommands.listNetworks("skep-shop"))
-                .hasToString("docker network ls --no-trunc --filter name=skep-shop --format " + LABELS_FORMAT + "{{.Name}}'");
+                .hasToString("docker network ls --no-trunc --filter name=skep-shop --format " + LABELS_FORMAT
+                        + "{{.Name}}'");
         assertThat(LabCommands.inspectSubnet("n1"))
                 .hasToString("docker network inspect --format '{{range .IPAM.Config}}{{.Subnet}}{{end}}' n1");
         assertThat(LabCommands.connect("n1", "c1")).hasToString("docker network connect n1 c1");
@@ -143,7 +145,8 @@ class LabCommandsTest {
 
     @Test
     void queries_the_engine_endpoint_images_and_capabilities() {
-        assertThat(LabCommands.engineEndpoint()).hasToString("docker context inspect --format '{{.Endpoints.docker.Host}}'");
+        assertThat(LabCommands.engineEndpoint())
+                .hasToString("docker context inspect --format '{{.Endpoints.docker.Host}}'");
         assertThat(LabCommands.findImage("skep-host:bookworm-0"))
                 .hasToString("docker image ls --quiet skep-host:bookworm-0");
         assertThat(LabCommands.probeCapabilities("image", List.of("SYS_TIME", "MKNOD")))

@@ -39,7 +39,9 @@ class LabPartsTest {
                 .withInput(archive)
                 .run();
         assertThat(listed.stderr()).isEmpty();
-        assertThat(listed.stdout().lines().map(line -> line.replaceAll(" +", " ").replaceAll(" \\d{4}-\\S+ \\S+", "")))
+        assertThat(listed.stdout()
+                        .lines()
+                        .map(line -> line.replaceAll(" +", " ").replaceAll(" \\d{4}-\\S+ \\S+", "")))
                 .containsExactly("drwx------ 0/0 0 root/.ssh/", "-rw------- 0/0 4 root/.ssh/authorized_keys");
         assertThat(archive.length % 512).isZero();
     }
@@ -67,7 +69,8 @@ class LabPartsTest {
     void parses_objects_with_missing_labels() {
         assertThat(LabeledObject.parseAll("c1\tshop\t0b1c\thost.a\tshop-a\nc2\t\t\t\tweb"))
                 .containsExactly(
-                        new LabeledObject("c1", "shop", "0b1c", "host.a", "shop-a"), new LabeledObject("c2", "", "", "", "web"));
+                        new LabeledObject("c1", "shop", "0b1c", "host.a", "shop-a"),
+                        new LabeledObject("c2", "", "", "", "web"));
         assertThat(LabeledObject.parseAll("\n")).isEmpty();
     }
 
@@ -151,7 +154,8 @@ class LabPartsTest {
                 .contains("subnet");
         assertThat(LabSettings.validate(
                         Entries.of(Map.of("publish_ports", Values.texts(List.of("80", "8080:80/tcp", "web"))))))
-                .containsExactly("publish_ports: \"web\" is not a valid port mapping. Use a value such as \"8080:80\".");
+                .containsExactly(
+                        "publish_ports: \"web\" is not a valid port mapping. Use a value such as \"8080:80\".");
     }
 
     @ParameterizedTest
@@ -159,7 +163,8 @@ class LabPartsTest {
     void the_manual_build_script_uses_the_same_image_name(LabKernel kernel) throws Exception {
         Path script = Path.of(System.getProperty("skep.home"), "bin", "lab-image.sh");
         CommandResult output = LocalProcess.quiet(
-                        List.of("bash", script.toString(), "--name", "trixie", kernel.keyword()), Duration.ofSeconds(10))
+                        List.of("bash", script.toString(), "--name", "trixie", kernel.keyword()),
+                        Duration.ofSeconds(10))
                 .run();
         assertThat(output.stdout().strip()).isEqualTo(HostImage.name("trixie", kernel));
     }

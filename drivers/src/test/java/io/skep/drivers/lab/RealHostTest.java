@@ -49,7 +49,8 @@ class RealHostTest {
     void clean_up() throws Exception {
         driver.destroy(sites().site(Map.of()), sites().tag("alpha"));
         assertThat(docker.runChecked(LabCommands.listContainers())).doesNotContain(topology);
-        assertThat(docker.runChecked(LabCommands.listNetworks("skep-" + topology))).isEmpty();
+        assertThat(docker.runChecked(LabCommands.listNetworks("skep-" + topology)))
+                .isEmpty();
         assertThat(sites().ownFolder()).isEmptyDirectory();
     }
 
@@ -99,8 +100,7 @@ class RealHostTest {
     }
 
     @Test
-    void a_host_with_its_own_kernel_keeps_its_disk_across_a_restart_and_a_power_loss()
-            throws Exception {
+    void a_host_with_its_own_kernel_keeps_its_disk_across_a_restart_and_a_power_loss() throws Exception {
         Found host = create(Map.of(
                 "system", Values.text("debian:trixie"),
                 "kernel", Values.text("own"),
@@ -154,7 +154,8 @@ class RealHostTest {
     private CommandResult trySsh(Found host, String command) throws Exception {
         Endpoint endpoint = host.endpoint().orElseThrow();
         Path knownHosts = directory.resolve("known");
-        Files.writeString(knownHosts, endpoint.address() + " " + ((HostTrust.PublicKey) endpoint.trust()).line() + "\n");
+        Files.writeString(
+                knownHosts, endpoint.address() + " " + ((HostTrust.PublicKey) endpoint.trust()).line() + "\n");
         List<String> args = List.of(
                 "ssh",
                 "-i",

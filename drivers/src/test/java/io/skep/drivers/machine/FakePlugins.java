@@ -28,7 +28,8 @@ final class FakePlugins implements Plugins {
     /** The calls that fail, separated by spaces. */
     String failingCalls = "";
 
-    private final Map<Entries, FakeProcess> processes = new TreeMap<>(java.util.Comparator.comparing(Entries::toString));
+    private final Map<Entries, FakeProcess> processes =
+            new TreeMap<>(java.util.Comparator.comparing(Entries::toString));
     private int lastId;
 
     @Override
@@ -70,7 +71,8 @@ final class FakePlugins implements Plugins {
         @Override
         public List<PluginFlag> flags() {
             return List.of(
-                    new PluginFlag("folder-token", PluginFlag.Kind.STRING, List.of("FOLDER_TOKEN"), Values.text(""), ""),
+                    new PluginFlag(
+                            "folder-token", PluginFlag.Kind.STRING, List.of("FOLDER_TOKEN"), Values.text(""), ""),
                     new PluginFlag("folder-size", PluginFlag.Kind.INT, List.of(), Values.number(512), ""));
         }
 
@@ -88,8 +90,8 @@ final class FakePlugins implements Plugins {
         public void configure(Entries options) throws RemoteException {
             recordCall("configure");
             options.entries()
-                    .forEach((name, value) ->
-                            config = config.with(name, GobInterfaceValue.of(value).value()));
+                    .forEach((name, value) -> config =
+                            config.with(name, GobInterfaceValue.of(value).value()));
         }
 
         @Override

@@ -35,7 +35,10 @@ class MachineDriverTest extends PoweredContract {
 
     private Driver driver(Plugins driverPlugins) {
         return new MachineDriver(
-                driverPlugins, (address, port) -> "ssh-ed25519 AAAA", Map.of("FOLDER_TOKEN", "s3cret"), folder.resolve("store"));
+                driverPlugins,
+                (address, port) -> "ssh-ed25519 AAAA",
+                Map.of("FOLDER_TOKEN", "s3cret"),
+                folder.resolve("store"));
     }
 
     @Override
@@ -91,7 +94,8 @@ class MachineDriverTest extends PoweredContract {
 
     @Test
     void rejects_an_unknown_option_before_creating_anything() throws Exception {
-        Entries invalid = Entries.of(settings(Map.of("folder-sise", Values.number(1), "folder-size", Values.text("x"))));
+        Entries invalid =
+                Entries.of(settings(Map.of("folder-sise", Values.number(1), "folder-size", Values.text("x"))));
 
         assertThat(driver().problems(invalid))
                 .containsExactly(

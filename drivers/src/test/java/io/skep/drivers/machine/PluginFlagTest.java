@@ -28,7 +28,8 @@ class PluginFlagTest {
 
     @Test
     void rejects_values_of_the_wrong_type() {
-        assertThat(flag(PluginFlag.Kind.STRING).convert(Values.texts(List.of("a")))).isEmpty();
+        assertThat(flag(PluginFlag.Kind.STRING).convert(Values.texts(List.of("a"))))
+                .isEmpty();
         assertThat(flag(PluginFlag.Kind.INT).convert(Values.text("five"))).isEmpty();
         assertThat(flag(PluginFlag.Kind.BOOL).convert(Values.number(1))).isEmpty();
         assertThat(flag(PluginFlag.Kind.STRING_LIST).convert(new Value.Items(List.of(Values.texts(List.of())))))
@@ -39,7 +40,8 @@ class PluginFlagTest {
     void uses_the_first_variable_that_is_set() {
         assertThat(flag(PluginFlag.Kind.STRING).fromEnvironment(Map.of("FIRST", "", "SECOND", "b")))
                 .contains(Values.text("b"));
-        assertThat(flag(PluginFlag.Kind.STRING_LIST).fromEnvironment(Map.of("FIRST", "a, b"))).contains(Values.texts(List.of("a", "b")));
+        assertThat(flag(PluginFlag.Kind.STRING_LIST).fromEnvironment(Map.of("FIRST", "a, b")))
+                .contains(Values.texts(List.of("a", "b")));
         assertThat(flag(PluginFlag.Kind.INT).fromEnvironment(Map.of())).isEmpty();
     }
 

@@ -37,8 +37,10 @@ class PluginProgramsTest {
     void docker_machine_provides_only_its_core_drivers() throws IOException {
         writeProgram("docker-machine", "echo for $MACHINE_PLUGIN_DRIVER_NAME with $MACHINE_PLUGIN_TOKEN");
 
-        assertStartFails("softlayer", "it is not a Docker Machine plugin. Its first line of output is: for softlayer with 42");
-        assertThat(new PluginPrograms("/nowhere::" + directory).isInstalled("linode")).isFalse();
+        assertStartFails(
+                "softlayer", "it is not a Docker Machine plugin. Its first line of output is: for softlayer with 42");
+        assertThat(new PluginPrograms("/nowhere::" + directory).isInstalled("linode"))
+                .isFalse();
     }
 
     @Test

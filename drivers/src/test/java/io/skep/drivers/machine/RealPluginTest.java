@@ -186,8 +186,11 @@ class RealPluginTest extends PoweredContract {
                 ByteArrayOutputStream received = new ByteArrayOutputStream();
                 RecordedRpcSession.run(new RpcConnection(
                         socket, tee(socket.getInputStream(), received), tee(socket.getOutputStream(), sent)));
-                assertThat(List.of(saveRecording(RecordedRpcSession.SENT, sent), saveRecording(RecordedRpcSession.RECEIVED, received)))
-                        .containsExactly(loadRecording(RecordedRpcSession.SENT), loadRecording(RecordedRpcSession.RECEIVED));
+                assertThat(List.of(
+                                saveRecording(RecordedRpcSession.SENT, sent),
+                                saveRecording(RecordedRpcSession.RECEIVED, received)))
+                        .containsExactly(
+                                loadRecording(RecordedRpcSession.SENT), loadRecording(RecordedRpcSession.RECEIVED));
             }
         } finally {
             plugin.destroyForcibly();

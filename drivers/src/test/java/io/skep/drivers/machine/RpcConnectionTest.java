@@ -58,8 +58,7 @@ class RpcConnectionTest {
                                 List.of(""),
                                 Values.text("none"),
                                 "what goes wrong: refuse, exit, hang"),
-                        new PluginFlag(
-                                "folder-size", PluginFlag.Kind.INT, List.of(""), Values.number(512), "a number"),
+                        new PluginFlag("folder-size", PluginFlag.Kind.INT, List.of(""), Values.number(512), "a number"),
                         new PluginFlag(
                                 "folder-tag",
                                 PluginFlag.Kind.STRING_LIST,
@@ -76,7 +75,8 @@ class RpcConnectionTest {
                 .isEqualTo(
                         "{\"MachineName\":\"alpha\",\"StorePath\":\"\",\"Root\":\"/folders/ä\",\"Token\":\"\","
                                 + "\"Fault\":\"none\",\"Size\":-123456789012,\"Tags\":[\"a\",\"\",\"c\"],\"Large\":true,\"ID\":\"\"}");
-        assertThat(responses.subList(5, 7)).containsExactly(Values.text("folder-token is missing"), Values.number(2222));
+        assertThat(responses.subList(5, 7))
+                .containsExactly(Values.text("folder-token is missing"), Values.number(2222));
     }
 
     @Test

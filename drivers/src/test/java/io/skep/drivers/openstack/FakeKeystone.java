@@ -97,6 +97,16 @@ final class FakeKeystone {
     }
 
     private static Map<String, String> endpoint(String endpointInterface, String region, String url) {
-        return Map.of("interface", endpointInterface, "region", region, "region_id", region, "url", url, "id", endpointInterface + region);
+        return Map.of(
+                "interface",
+                endpointInterface,
+                "region",
+                region,
+                "region_id",
+                region,
+                "url",
+                url,
+                "id",
+                endpointInterface + region);
     }
 }

@@ -90,7 +90,8 @@ final class FakeNeutron {
         }
         Map<String, Object> resource = new TreeMap<>();
         body.properties()
-                .forEach(entry -> resource.put(entry.getKey(), FakeOpenStackRequest.JSON.convertValue(entry.getValue(), Object.class)));
+                .forEach(entry -> resource.put(
+                        entry.getKey(), FakeOpenStackRequest.JSON.convertValue(entry.getValue(), Object.class)));
         switch (kind) {
             case "port" -> require("network", text(resource, "network_id"));
             case "floatingip" -> initFloatingIp(resource);
@@ -128,7 +129,8 @@ final class FakeNeutron {
         rejectUnknownFields(kind, body);
         Map<String, Object> object = require(kind, id);
         body.properties()
-                .forEach(entry -> object.put(entry.getKey(), FakeOpenStackRequest.JSON.convertValue(entry.getValue(), Object.class)));
+                .forEach(entry -> object.put(
+                        entry.getKey(), FakeOpenStackRequest.JSON.convertValue(entry.getValue(), Object.class)));
         return object;
     }
 

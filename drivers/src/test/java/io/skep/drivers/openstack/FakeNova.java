@@ -48,7 +48,8 @@ final class FakeNova {
             case "GET /servers/*" -> Reply.of(200, "server", read(request.id()));
             case "POST /servers" -> create(request.body().path("server"));
             case "DELETE /servers/*" -> delete(request.id());
-            case "POST /servers/*/metadata" -> updateMetadata(request.id(), request.body().path("metadata"));
+            case "POST /servers/*/metadata" ->
+                updateMetadata(request.id(), request.body().path("metadata"));
             case "POST /servers/*/action" -> runAction(request.id(), request.body());
             case "GET /flavors/detail" ->
                 Reply.of(
@@ -174,7 +175,8 @@ final class FakeNova {
 
     private Reply runAction(String id, JsonNode action) {
         String actionName = action.properties().iterator().next().getKey();
-        String requiredStatus = Map.of("os-stop", "ACTIVE", "os-start", "SHUTOFF", "unpause", "PAUSED", "resume", "SUSPENDED")
+        String requiredStatus = Map.of(
+                        "os-stop", "ACTIVE", "os-start", "SHUTOFF", "unpause", "PAUSED", "resume", "SUSPENDED")
                 .get(actionName);
         if (!Objects.equals(server(id).get("status"), requiredStatus)) {
             throw Reply.novaError(409, "conflictingRequest", "Cannot '" + actionName + "' instance " + id + " now");

@@ -70,7 +70,8 @@ final class FakeOpenStack implements AutoCloseable {
         if (!keystone.tokens.contains(token)) {
             send(
                     exchange,
-                    Reply.keystoneError(401, "Unauthorized", "The request you have made requires authentication.").reply);
+                    Reply.keystoneError(401, "Unauthorized", "The request you have made requires authentication.")
+                            .reply);
             return;
         }
         FakeOpenStackRequest request = FakeOpenStackRequest.read(exchange, prefix);

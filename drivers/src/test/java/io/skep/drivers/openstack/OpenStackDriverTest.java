@@ -113,7 +113,9 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     private List<String> mutatingRequests() {
-        return cloud.requestLines.stream().filter(line -> !line.startsWith("GET")).toList();
+        return cloud.requestLines.stream()
+                .filter(line -> !line.startsWith("GET"))
+                .toList();
     }
 
     private List<String> inboundRules() {
@@ -136,7 +138,8 @@ class OpenStackDriverTest extends PoweredContract {
         String userData =
                 new String(Base64.getDecoder().decode(request.path("user_data").asString()), StandardCharsets.UTF_8);
         Endpoint endpoint = host.endpoint().orElseThrow();
-        String hostKey = request.path("metadata").path(OpenStackMetadata.HOST_KEY).asString();
+        String hostKey =
+                request.path("metadata").path(OpenStackMetadata.HOST_KEY).asString();
         assertThat(userData).contains(hostKey, "name: skep");
         assertThat(endpoint.trust()).isEqualTo(new HostTrust.PublicKey(hostKey));
         assertThat(endpoint.address()).startsWith("203.0.113.");
@@ -249,7 +252,8 @@ class OpenStackDriverTest extends PoweredContract {
                 .isTrue();
 
         environment.put("OS_CLOUD", "other");
-        assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessageContaining("no clouds.yaml defines that cloud");
+        assertThatThrownBy(() -> driver.ours(sites().site(settings())))
+                .hasMessageContaining("no clouds.yaml defines that cloud");
         Files.writeString(secure, "password: s3cret-word: x");
         assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessage(secure + ":1:22: invalid YAML.");
     }
@@ -390,7 +394,8 @@ class OpenStackDriverTest extends PoweredContract {
     void an_unknown_image_error_lists_the_available_images() {
         assertThatThrownBy(() -> create("alpha", Map.of("image", Values.text("gentoo"))))
                 .isInstanceOf(UserError.class)
-                .hasMessage("The OpenStack cloud has no image \"gentoo\". Available: debian-13-a, debian-13-b, windows.");
+                .hasMessage(
+                        "The OpenStack cloud has no image \"gentoo\". Available: debian-13-a, debian-13-b, windows.");
     }
 
     @Test

@@ -29,9 +29,9 @@ class FleetCostTest {
     /**
      * Returns the number of hosts before and after a plan, separated by a space, for a state that contains one host.
      */
-    private static String counted(ResourceStatus progress, List<Change> drift, List<Change> changes) {
-        ResourceState recorded = new ResourceState(WEB, SPEC, Entries.NONE, new TreeSet<>(), progress, 0);
-        State state = new State("lineage", 1, "shop", new TreeMap<>(), new TreeMap<>()).with(recorded);
+    private static String countHosts(ResourceStatus status, List<Change> drift, List<Change> changes) {
+        ResourceState stored = new ResourceState(WEB, SPEC, Entries.NONE, new TreeSet<>(), status, 0);
+        State state = new State("lineage", 1, "shop", new TreeMap<>(), new TreeMap<>()).with(stored);
         Plan plan = new Plan(
                 "shop",
                 "",
@@ -52,17 +52,18 @@ class FleetCostTest {
 
     @Test
     void a_partially_created_host_counts_before_the_plan_only_if_it_exists() {
-        assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, true))))
+        assertThat(countHosts(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, true))))
                 .isEqualTo("1 1");
-        assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, false))))
+        assertThat(countHosts(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, false))))
                 .isEqualTo("0 1");
     }
 
     @Test
     void a_forgotten_host_counts_before_the_plan_unless_it_was_never_created() {
-        assertThat(counted(ResourceStatus.SETTLED, List.of(), List.of(new Change.Forget(WEB, "a removed block says so"))))
+        assertThat(countHosts(
+                        ResourceStatus.SETTLED, List.of(), List.of(new Change.Forget(WEB, "a removed block says so"))))
                 .isEqualTo("1 0");
-        assertThat(counted(ResourceStatus.MAKING, List.of(), List.of(new Change.Forget(WEB, "it is gone already"))))
+        assertThat(countHosts(ResourceStatus.MAKING, List.of(), List.of(new Change.Forget(WEB, "it is gone already"))))
                 .isEqualTo("0 0");
     }
 
@@ -70,8 +71,9 @@ class FleetCostTest {
     void a_host_that_was_deleted_outside_skep_costs_nothing() {
         List<Change> drift = List.of(new Change.Delete(WEB, SPEC, "it is gone"));
 
-        assertThat(counted(ResourceStatus.SETTLED, drift, List.of())).isEqualTo("0 0");
-        assertThat(counted(ResourceStatus.SETTLED, drift, List.of(new Change.Delete(WEB, SPEC, "its network is left"))))
+        assertThat(countHosts(ResourceStatus.SETTLED, drift, List.of())).isEqualTo("0 0");
+        assertThat(countHosts(
+                        ResourceStatus.SETTLED, drift, List.of(new Change.Delete(WEB, SPEC, "its network is left"))))
                 .isEqualTo("0 0");
     }
 }

@@ -130,7 +130,9 @@ class QemuDriverTest extends PoweredContract {
 
         qemu.running.remove(socket);
         assertThat(create("alpha", Map.of())).isEqualTo(host);
-        assertThat(qemu.commandLines).filteredOn(line -> line.startsWith("qemu-img")).hasSize(1);
+        assertThat(qemu.commandLines)
+                .filteredOn(line -> line.startsWith("qemu-img"))
+                .hasSize(1);
     }
 
     @Test
@@ -148,7 +150,9 @@ class QemuDriverTest extends PoweredContract {
         assertThat(qemu.commandLines)
                 .filteredOn(line -> line.equals("system_powerdown"))
                 .hasSize(2);
-        assertThat(qemu.commandLines).filteredOn(line -> line.startsWith("qemu-img")).hasSize(1);
+        assertThat(qemu.commandLines)
+                .filteredOn(line -> line.startsWith("qemu-img"))
+                .hasSize(1);
     }
 
     @Test

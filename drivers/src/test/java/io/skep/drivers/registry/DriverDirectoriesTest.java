@@ -93,7 +93,8 @@ class DriverDirectoriesTest {
     void a_bundled_driver_is_loaded_from_the_installation() throws Exception {
         Path installed = directory.resolve("installed");
         buildJar(installed.resolve("shed"), DRIVER_SOURCE);
-        DriverDirectories directories = new DriverDirectories(directory.resolve("none"), List.of("shed"), Optional.of(installed));
+        DriverDirectories directories =
+                new DriverDirectories(directory.resolve("none"), List.of("shed"), Optional.of(installed));
 
         assertThat(directories.load("shed")).map(Driver::name).contains("shed");
     }

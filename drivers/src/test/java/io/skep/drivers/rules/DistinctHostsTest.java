@@ -47,7 +47,9 @@ class DistinctHostsTest {
         return new DistinctHosts()
                 .apply(
                         NO_STEPS,
-                        DesiredSpecsPlanContext.empty().with(Address.of("host", "a"), first).with(Address.of("host", "b"), second));
+                        DesiredSpecsPlanContext.empty()
+                                .with(Address.of("host", "a"), first)
+                                .with(Address.of("host", "b"), second));
     }
 
     @Test

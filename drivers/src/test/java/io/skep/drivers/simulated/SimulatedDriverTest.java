@@ -77,7 +77,8 @@ class SimulatedDriverTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws RemoteException, InterruptedException {
         Ownership otherOwner = new Ownership(tag.owner().topology(), "someone-else");
         HostTag other = new HostTag(otherOwner, Address.of("host", "other"), tag.name());
-        new SimulatedMachines(stored, store, () -> NOON, Fate.KIND, _ -> {}).create(other, "debian-12", "", Duration.ZERO, "");
+        new SimulatedMachines(stored, store, () -> NOON, Fate.KIND, _ -> {})
+                .create(other, "debian-12", "", Duration.ZERO, "");
         return foreignNow(tag);
     }
 

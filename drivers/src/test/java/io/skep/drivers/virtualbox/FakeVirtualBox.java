@@ -56,8 +56,10 @@ final class FakeVirtualBox implements VBoxManage {
             case "sharedfolder" -> set(machine(args.get(2)), "SharedFolder", optionValue("--hostpath", args));
             case "storagectl" -> set(machine(second), "storagecontrollername0", optionValue("--name", args));
             case "storageattach" -> attach(machine(second), args);
-            case "createmedium" -> createMedium(Path.of(optionValue("--filename", args)), Path.of(optionValue("--diffparent", args)));
-            case "modifymedium" -> media.contains(args.get(2)) ? success("") : failure("Could not find file for the medium");
+            case "createmedium" ->
+                createMedium(Path.of(optionValue("--filename", args)), Path.of(optionValue("--diffparent", args)));
+            case "modifymedium" ->
+                media.contains(args.get(2)) ? success("") : failure("Could not find file for the medium");
             case "closemedium" -> close(args.get(2), args.contains("--delete"));
             case "convertfromraw" -> convert(Path.of(second), Path.of(args.get(2)));
             case "startvm" -> setState(machine(second), stateAfterStart);
@@ -166,7 +168,8 @@ final class FakeVirtualBox implements VBoxManage {
         if (!machine.properties.getOrDefault("VMState", "").matches("running|paused")) {
             return failure("Machine is not currently running.");
         }
-        return setState(machine, Map.of("resume", "running", "savestate", "saved").getOrDefault(action, "poweroff"));
+        return setState(
+                machine, Map.of("resume", "running", "savestate", "saved").getOrDefault(action, "poweroff"));
     }
 
     static CommandResult setState(Machine machine, String state) {

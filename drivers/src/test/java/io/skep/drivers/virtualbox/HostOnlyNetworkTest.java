@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class HostOnlyNetworkTest {
     @Test
     void skips_subnets_that_this_machine_already_uses() {
-        assertThat(HostOnlyNetwork.firstFreeAddress(List.of(Cidr.parse("10.0.0.7/8").orElseThrow())))
+        assertThat(HostOnlyNetwork.firstFreeAddress(
+                        List.of(Cidr.parse("10.0.0.7/8").orElseThrow())))
                 .isEqualTo("192.168.57.1");
         assertThat(HostOnlyNetwork.firstFreeAddress(List.of(
                         Cidr.parse("192.168.57.200/32").orElseThrow(),
@@ -22,8 +23,8 @@ class HostOnlyNetworkTest {
 
     @Test
     void suggests_adapter_and_subnet_if_all_subnets_are_in_use() {
-        assertThatThrownBy(
-                        () -> HostOnlyNetwork.firstFreeAddress(List.of(Cidr.parse("192.168.1.5/16").orElseThrow())))
+        assertThatThrownBy(() -> HostOnlyNetwork.firstFreeAddress(
+                        List.of(Cidr.parse("192.168.1.5/16").orElseThrow())))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("adapter and subnet");
     }

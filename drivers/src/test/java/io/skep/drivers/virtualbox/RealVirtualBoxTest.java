@@ -88,7 +88,8 @@ class RealVirtualBoxTest extends PoweredContract {
     protected int objects() throws Exception {
         int registered = 0;
         for (String kind : List.of("vms", "hdds", "dvds")) {
-            registered += (int) vboxManage().runChecked(VBoxCommand.of("list", kind))
+            registered += (int) vboxManage()
+                    .runChecked(VBoxCommand.of("list", kind))
                     .lines()
                     .filter(line -> line.contains(topology))
                     .count();

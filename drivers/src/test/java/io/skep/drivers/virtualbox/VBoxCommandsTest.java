@@ -30,7 +30,8 @@ class VBoxCommandsTest {
     private static String configureHardware(Map<String, Value> settings) {
         VirtualBoxSettings parsed = settings(settings);
         NoCloudSeed.Lan lan = parsed.machine().lan("192.168.94.11");
-        return VBoxCommands.configureHardware("ID", parsed, lan, "skep-shop", 22222, Path.of("/vms/shop-charlie/console.log"))
+        return VBoxCommands.configureHardware(
+                        "ID", parsed, lan, "skep-shop", 22222, Path.of("/vms/shop-charlie/console.log"))
                 .toString();
     }
 
@@ -92,7 +93,8 @@ class VBoxCommandsTest {
 
     @Test
     void the_failure_reason_is_the_first_error_rather_than_a_warning() {
-        CommandResult output = new CommandResult(1, "WARNING: The character device /dev/vboxdrv does not exist.\n", """
+        CommandResult output =
+                new CommandResult(1, "WARNING: The character device /dev/vboxdrv does not exist.\n", """
                 VBoxManage: error: Could not find a registered machine named 'nope'
                 VBoxManage: error: Details: code VBOX_E_OBJECT_NOT_FOUND (0x80bb0001)
                 """);

@@ -17,5 +17,4 @@ public record Ownership(String topology, String lineage) {
 
     /** Label that holds the resource's address. */
     public static final String ADDRESS_LABEL = "io.skep.address";
-
 }

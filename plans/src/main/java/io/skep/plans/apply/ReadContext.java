@@ -69,7 +69,8 @@ public interface ReadContext {
      * Looks up the credentials that this machine stores for a registry, if any. Callers request them at the time of
      * use.
      */
-    default Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+    default Optional<RegistryCredentials> registryCredentials(String server)
+            throws RemoteException, InterruptedException {
         return Optional.empty();
     }
 

@@ -17,7 +17,6 @@ import io.skep.plans.core.store.ObjectName;
 import io.skep.plans.core.store.StateCodec;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.value.NameSuggester;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,8 @@ import java.util.stream.Collectors;
 /** Lists the supported backend types and creates the state store that a topology's {@code state} block selects. */
 public final class Backends {
     /** The remote backend types. To add one, create a package for it and list it here. */
-    private static final List<BackendType> TYPES = List.of(new PostgresBackendType(), new S3BackendType(), new HttpBackendType());
-
+    private static final List<BackendType> TYPES =
+            List.of(new PostgresBackendType(), new S3BackendType(), new HttpBackendType());
 
     private Backends() {}
 
@@ -38,7 +37,8 @@ public final class Backends {
      *
      * @param baseConfig the result of {@link #baseConfig}, which has no backend attributes yet
      */
-    public static BackendStateStore createStore(StateSettings settings, Path dataDirectory, StateCodec codec, BackendConfig baseConfig) {
+    public static BackendStateStore createStore(
+            StateSettings settings, Path dataDirectory, StateCodec codec, BackendConfig baseConfig) {
         Optional<StateSettings.BackendConfig> block = settings.backend();
         if (block.isEmpty()) {
             return new LocalStateStore(dataDirectory, codec, baseConfig.pace(), LocalStateStore.LEASE);
@@ -59,14 +59,17 @@ public final class Backends {
 
     /** Returns the backend's list of workspaces, or nothing for the local backend, where they are directories. */
     public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, BackendConfig baseConfig) {
-        return settings.backend().map(_ -> new WorkspaceRegistry(createBackend(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), baseConfig)));
+        return settings.backend()
+                .map(_ -> new WorkspaceRegistry(
+                        createBackend(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), baseConfig)));
     }
 
     /** Returns whether a remote backend holds a state for these settings. Needs no encryption key. */
     public static boolean hasRemoteState(StateSettings settings, BackendConfig baseConfig) {
-        return !ObjectName.SNAPSHOT.numbersIn(createBackend(settings, baseConfig).names()).isEmpty();
+        return !ObjectName.SNAPSHOT
+                .numbersIn(createBackend(settings, baseConfig).names())
+                .isEmpty();
     }
-
 
     /** Returns whether only the name of the topology's directory selects the state in its backend. */
     public static boolean isKeyedByDirectory(StateSettings settings) {
@@ -84,7 +87,11 @@ public final class Backends {
      */
     private static void acceptOnlyExistingState(RemoteStateStore store, StateSettings settings) {
         if (store.generations().latestSerial().orElse(0L) == 0) {
-            throw new UserError("The topology has no name, so its state in the " + settings.backend().orElseThrow().type() + " backend would depend on the name of this directory," + " and each checkout would create a cluster of its own." + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster already exists," + " use the name of the directory that it was applied from.");
+            throw new UserError("The topology has no name, so its state in the "
+                    + settings.backend().orElseThrow().type() + " backend would depend on the name of this directory,"
+                    + " and each checkout would create a cluster of its own."
+                    + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster already exists,"
+                    + " use the name of the directory that it was applied from.");
         }
         store.warn("The state in " + store.location()
                 + " is stored under the name of this directory, so a checkout with another name"
@@ -105,15 +112,24 @@ public final class Backends {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> {
-                    List<String> supported = TYPES.stream().map(BackendType::name).toList();
-                    return new UserError("Unknown state backend \"" + name + "\". The supported backends are " + String.join(", ", supported) + ". Without a backend block, the state is stored in the .skep directory." + NameSuggester.hint(name, supported).map(hint -> " " + hint).orElse(""));
+                    List<String> supported =
+                            TYPES.stream().map(BackendType::name).toList();
+                    return new UserError("Unknown state backend \"" + name + "\". The supported backends are "
+                            + String.join(", ", supported)
+                            + ". Without a backend block, the state is stored in the .skep directory."
+                            + NameSuggester.hint(name, supported)
+                                    .map(hint -> " " + hint)
+                                    .orElse(""));
                 });
     }
 
     private static void validateAttributes(BackendType type, Map<String, String> attributes) {
         for (String attribute : attributes.keySet()) {
             if (!type.attributes().contains(attribute)) {
-                throw new UserError("The " + type.name() + " backend has no attribute \"" + attribute + "\"." + NameSuggester.hint(attribute, type.attributes()).map(hint -> " " + hint).orElse(""));
+                throw new UserError("The " + type.name() + " backend has no attribute \"" + attribute + "\"."
+                        + NameSuggester.hint(attribute, type.attributes())
+                                .map(hint -> " " + hint)
+                                .orElse(""));
             }
         }
         String missing = type.requiredAttributes().stream()

@@ -47,7 +47,9 @@ public final class JdkHttpTransport implements HttpTransport {
         return new JdkHttpTransport(
                 () -> {
                     HttpClient.Builder api = apiClient(Duration.ofSeconds(15));
-                    caFile.map(Path::of).map(JdkHttpTransport::sslContextTrusting).ifPresent(api::sslContext);
+                    caFile.map(Path::of)
+                            .map(JdkHttpTransport::sslContextTrusting)
+                            .ifPresent(api::sslContext);
                     return api;
                 },
                 Optional.empty());
@@ -99,10 +101,12 @@ public final class JdkHttpTransport implements HttpTransport {
         try (InputStream pem = Files.newInputStream(file)) {
             KeyStore trustStore = KeyStore.getInstance(KeyStore.getDefaultType());
             trustStore.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+            for (Certificate certificate :
+                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
                 trustStore.setCertificateEntry("authority" + trustStore.size(), certificate);
             }
-            TrustManagerFactory trustManagerFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trustManagerFactory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trustManagerFactory.init(trustStore);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trustManagerFactory.getTrustManagers(), null);

@@ -18,7 +18,8 @@ import java.util.function.UnaryOperator;
  */
 public record LocalPaths(Path directory) {
     /** The host outputs and driver settings that name a file on the machine that runs skep. */
-    public static final List<String> PATH_ATTRIBUTES = List.of("key", "certificate", "agent", "known_hosts", "ssh_config");
+    public static final List<String> PATH_ATTRIBUTES =
+            List.of("key", "certificate", "agent", "known_hosts", "ssh_config");
 
     /** The output and setting that lists more key files. */
     public static final String EXTRA_KEYS = "extra_keys";

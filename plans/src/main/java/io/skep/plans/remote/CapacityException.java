@@ -14,7 +14,8 @@ public final class CapacityException extends RemoteException {
 
     public CapacityException(CapacityShortage shortage) {
         super(
-                "No " + shortage.machineType() + " is available in " + shortage.location() + " (" + shortage.errorCode() + ")",
+                "No " + shortage.machineType() + " is available in " + shortage.location() + " (" + shortage.errorCode()
+                        + ")",
                 false);
         this.shortage = shortage;
     }

@@ -11,4 +11,5 @@ import java.io.Serializable;
  * @param message the cloud's error message, which may name the limit
  * @param advice a sentence that tells the user what to do next
  */
-public record CapacityShortage(String machineType, String location, String errorCode, String message, String advice) implements Serializable {}
+public record CapacityShortage(String machineType, String location, String errorCode, String message, String advice)
+        implements Serializable {}

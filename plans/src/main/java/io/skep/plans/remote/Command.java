@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 public record Command(String line, boolean mutates, Optional<byte[]> input, Duration timeout) {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
-    private static final String SAFE_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:=@%+,";
+    private static final String SAFE_CHARACTERS =
+            "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:=@%+,";
 
     /** Creates a command that does not modify the host. */
     public static Command readOnly(String... args) {

@@ -33,7 +33,8 @@ public interface Connection extends Looking {
      * @param id identifies the operation and consists of letters, digits, dots and dashes; a new operation needs a new
      *     ID
      */
-    CommandResult runDetached(String id, Command command, Consumer<String> lines) throws RemoteException, InterruptedException;
+    CommandResult runDetached(String id, Command command, Consumer<String> lines)
+            throws RemoteException, InterruptedException;
 
     /** Writes a file atomically, owned by root, with the given octal mode such as {@code "0644"}. */
     void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException;

@@ -118,11 +118,13 @@ public record Endpoint(
 
     private static HostTrust trustOf(Entries outputs) {
         Optional<HostTrust> line = Values.textOf(outputs, "host_key").map(HostTrust.PublicKey::new);
-        Optional<HostTrust> fingerprint = Values.textOf(outputs, "host_fingerprint").map(HostTrust.Fingerprint::new);
+        Optional<HostTrust> fingerprint =
+                Values.textOf(outputs, "host_fingerprint").map(HostTrust.Fingerprint::new);
         Optional<HostTrust> file =
                 Values.textOf(outputs, "known_hosts").map(text -> new HostTrust.KnownHosts(Path.of(text)));
         return line.or(() -> fingerprint)
                 .or(() -> file)
-                .orElseThrow(() -> new IllegalArgumentException("the endpoint has no host_key, host_fingerprint or known_hosts"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the endpoint has no host_key, host_fingerprint or known_hosts"));
     }
 }

@@ -36,7 +36,8 @@ public record JumpResolver(Function<Address, Entries> outputs) {
         }
         if (visited.contains(jumpHost)) {
             throw new RemoteException(
-                    "the jump hosts of " + visited.getFirst() + " form a cycle: " + String.join(" through ", visited) + " through " + jumpHost,
+                    "the jump hosts of " + visited.getFirst() + " form a cycle: " + String.join(" through ", visited)
+                            + " through " + jumpHost,
                     false);
         }
         visited.add(jumpHost);

@@ -50,7 +50,9 @@ public record KnownHostsFile(List<Line> lines) {
     /** Returns the lines that match an address and port, in file order. */
     public List<Line> linesFor(String address, int port) {
         String name = port == 22 ? address : "[" + address + "]:" + port;
-        return lines.stream().filter(line -> matchesHost(line.hostPatterns, name)).toList();
+        return lines.stream()
+                .filter(line -> matchesHost(line.hostPatterns, name))
+                .toList();
     }
 
     private static void addLine(List<Line> lines, int number, String text) {
@@ -82,7 +84,9 @@ public record KnownHostsFile(List<Line> lines) {
         boolean found = false;
         for (String pattern : patterns.split(",", -1)) {
             boolean negated = pattern.startsWith("!");
-            if (compileWildcard(negated ? pattern.substring(1) : pattern).matcher(name).matches()) {
+            if (compileWildcard(negated ? pattern.substring(1) : pattern)
+                    .matcher(name)
+                    .matches()) {
                 if (negated) {
                     return false;
                 }

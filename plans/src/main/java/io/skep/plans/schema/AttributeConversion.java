@@ -47,7 +47,8 @@ public final class AttributeConversion {
      * @param path the name of the value in messages, such as {@code update.delay}
      * @param range the location of the value in the source file
      */
-    public static Optional<Value> convert(Value value, Type type, String path, SourceRange range, Diagnostics diagnostics) {
+    public static Optional<Value> convert(
+            Value value, Type type, String path, SourceRange range, Diagnostics diagnostics) {
         return new AttributeConversion(range, true, diagnostics).convertValue(value, type, path);
     }
 
@@ -61,10 +62,13 @@ public final class AttributeConversion {
                     .map(inner -> new Secret(inner, secret.source()));
         }
         return switch (type) {
-            case Type.Text _ -> Conversions.toText(value).<Value>map(text -> text).or(() -> reportMismatch(path, "a string", value));
+            case Type.Text _ ->
+                Conversions.toText(value).<Value>map(text -> text).or(() -> reportMismatch(path, "a string", value));
             case Type.Number(boolean whole) -> convertNumber(value, whole, path);
             case Type.Bool _ ->
-                Conversions.toBool(value).<Value>map(bool -> bool).or(() -> reportMismatch(path, "true or false", value));
+                Conversions.toBool(value)
+                        .<Value>map(bool -> bool)
+                        .or(() -> reportMismatch(path, "true or false", value));
             case Type.OneOf(List<String> choices) -> convertOneOf(value, choices, path);
             case Type.Form(String pattern, String expected) ->
                 Conversions.toText(value)
@@ -108,7 +112,8 @@ public final class AttributeConversion {
                 .reduce((left, allValid) -> left + ", " + allValid)
                 .orElse("");
         Diagnostic diagnostic = mismatch(path, "one of " + expected, value);
-        Optional<String> hint = mayQuoteValues ? text.flatMap(given -> NameSuggester.hint(given.text(), choices)) : Optional.empty();
+        Optional<String> hint =
+                mayQuoteValues ? text.flatMap(given -> NameSuggester.hint(given.text(), choices)) : Optional.empty();
         diagnostics.add(hint.map(diagnostic::withHint).orElse(diagnostic));
         return Optional.empty();
     }
@@ -125,7 +130,8 @@ public final class AttributeConversion {
                         range));
                 return Optional.empty();
             }
-            return Optional.of(new Value.Text(localAddress.equals(resource) ? localAddress.substring(kind.length() + 1) : resource));
+            return Optional.of(new Value.Text(
+                    localAddress.equals(resource) ? localAddress.substring(kind.length() + 1) : resource));
         }
         return value instanceof Value.Text ? Optional.of(value) : reportMismatch(path, expected, value);
     }
@@ -188,7 +194,8 @@ public final class AttributeConversion {
             return "a sensitive value that does not meet this requirement";
         }
         return switch (actual) {
-            case Value.Text _, Value.Numeric _, Value.Bool _ -> ValuePrinter.describeType(actual) + ", " + ValuePrinter.summarize(actual);
+            case Value.Text _, Value.Numeric _, Value.Bool _ ->
+                ValuePrinter.describeType(actual) + ", " + ValuePrinter.summarize(actual);
             case Value.Nothing _, Items _, Value.Unique _, Entries _, Value.Later _, Secret _, Value.Masked _ ->
                 ValuePrinter.describeType(actual);
         };

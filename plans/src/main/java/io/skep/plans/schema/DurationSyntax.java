@@ -59,7 +59,8 @@ public final class DurationSyntax {
         long seconds = nanos / nanosPerSecond;
         append(text, seconds / 3600, "h");
         append(text, seconds / 60 % 60, "m");
-        BigDecimal remainingSeconds = BigDecimal.valueOf(seconds % 60).add(BigDecimal.valueOf(nanos % nanosPerSecond, 9));
+        BigDecimal remainingSeconds =
+                BigDecimal.valueOf(seconds % 60).add(BigDecimal.valueOf(nanos % nanosPerSecond, 9));
         if (remainingSeconds.signum() > 0) {
             text.append(remainingSeconds.stripTrailingZeros().toPlainString()).append('s');
         }

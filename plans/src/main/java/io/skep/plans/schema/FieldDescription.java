@@ -63,7 +63,8 @@ public record FieldDescription(
             case Type.Size _ -> "size";
             case Type.Reference(String kind) -> "a " + kind;
             case Type.ListOf(Type element, boolean ordered) -> (ordered ? "list(" : "set(") + typeName(element) + ")";
-            case Type.MapOf(Type element, boolean shared) -> "map(" + typeName(element) + ")" + (shared ? ", shared" : "");
+            case Type.MapOf(Type element, boolean shared) ->
+                "map(" + typeName(element) + ")" + (shared ? ", shared" : "");
             case Type.Anything _ -> "any";
         };
     }

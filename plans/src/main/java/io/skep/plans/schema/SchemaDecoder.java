@@ -57,7 +57,8 @@ public final class SchemaDecoder {
         return new DecodedBody(values, decoder.locations);
     }
 
-    private Entries decodeBody(Body body, Schema schema, String title, SourceRange header, String prefix, Set<String> reservedNames) {
+    private Entries decodeBody(
+            Body body, Schema schema, String title, SourceRange header, String prefix, Set<String> reservedNames) {
         TreeMap<String, Value> values = new TreeMap<>();
         Map<String, String> usedNames = new TreeMap<>();
         for (var attribute : body.attributes()) {
@@ -94,7 +95,8 @@ public final class SchemaDecoder {
         if (first != null && !first.equals(attribute.name())) {
             diagnostics.error(
                     "Duplicate attribute",
-                    "\"" + first + "\" and \"" + attribute.name() + "\" are two names for the same attribute. Remove one.",
+                    "\"" + first + "\" and \"" + attribute.name()
+                            + "\" are two names for the same attribute. Remove one.",
                     attribute.nameRange());
         }
     }
@@ -114,7 +116,8 @@ public final class SchemaDecoder {
             return;
         }
         value.map(raw -> alias.isEmpty() ? raw : alias.get().translate(raw, definition.type()))
-                .flatMap(raw -> AttributeConversion.convert(raw, definition.type(), prefix + definition.name(), range, diagnostics))
+                .flatMap(raw -> AttributeConversion.convert(
+                        raw, definition.type(), prefix + definition.name(), range, diagnostics))
                 .ifPresent(converted -> values.put(definition.name(), converted));
     }
 
@@ -122,7 +125,8 @@ public final class SchemaDecoder {
         return switch (type) {
             case Type.Text _, Type.Reference _ -> BareNumbers.toStringLiteral(expression, _ -> true);
             case Type.OneOf(List<String> choices) -> BareNumbers.toStringLiteral(expression, choices::contains);
-            case Type.Form(String pattern, String _) -> BareNumbers.toStringLiteral(expression, text -> text.matches(pattern));
+            case Type.Form(String pattern, String _) ->
+                BareNumbers.toStringLiteral(expression, text -> text.matches(pattern));
             case Type.ListOf(Type element, boolean _) ->
                 BareNumbers.rewriteItems(expression, (_, item) -> preserveNumberSpelling(item, element));
             case Type.MapOf(Type element, boolean _) ->
@@ -160,7 +164,8 @@ public final class SchemaDecoder {
         names.addAll(reservedNames);
         Diagnostic diagnostic = Diagnostic.error(
                 "Unknown attribute", title + " has no attribute \"" + name + "\".", attribute.nameRange());
-        diagnostics.add(NameSuggester.hint(name, names).map(diagnostic::withHint).orElse(diagnostic));
+        diagnostics.add(
+                NameSuggester.hint(name, names).map(diagnostic::withHint).orElse(diagnostic));
     }
 
     private void reportUnknownBlocks(Body body, Schema schema, String title) {
@@ -179,8 +184,9 @@ public final class SchemaDecoder {
             }
             Diagnostic diagnostic =
                     Diagnostic.error("Unknown block", title + " has no block \"" + name + "\".", block.typeRange());
-            diagnostics.add(
-                    NameSuggester.hint(name, allNames(schema)).map(diagnostic::withHint).orElse(diagnostic));
+            diagnostics.add(NameSuggester.hint(name, allNames(schema))
+                    .map(diagnostic::withHint)
+                    .orElse(diagnostic));
         }
     }
 
@@ -202,7 +208,8 @@ public final class SchemaDecoder {
             blocks.subList(1, blocks.size())
                     .forEach(duplicate -> diagnostics.error(
                             "Duplicate block",
-                            title + " can have only one \"" + nested.name() + "\" block. The first is at " + blocks.getFirst().header() + ".",
+                            title + " can have only one \"" + nested.name() + "\" block. The first is at "
+                                    + blocks.getFirst().header() + ".",
                             duplicate.header()));
             decodeBlock(blocks.getFirst(), nested, title, prefix + nested.name())
                     .ifPresent(value -> values.put(nested.name(), value));
@@ -226,12 +233,14 @@ public final class SchemaDecoder {
                         "The block \"" + block.type() + "\" does not take a label.",
                         block.labels().getFirst().range());
             }
-            return Optional.of(decodeBody(block.body(), nested.schema(), blockTitle, block.header(), path + ".", Set.of()));
+            return Optional.of(
+                    decodeBody(block.body(), nested.schema(), blockTitle, block.header(), path + ".", Set.of()));
         }
         if (block.labels().size() != 1) {
             diagnostics.error(
                     "Wrong number of labels",
-                    "The block \"" + block.type() + "\" requires exactly one label: " + quoteAll(nested.labelled().names()) + ".",
+                    "The block \"" + block.type() + "\" requires exactly one label: "
+                            + quoteAll(nested.labelled().names()) + ".",
                     block.header());
             return Optional.empty();
         }
@@ -244,7 +253,8 @@ public final class SchemaDecoder {
         if (schema.isEmpty()) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown " + block.type(),
-                    "There is no " + block.type() + " \"" + label + "\". Available: " + quoteAll(nested.labelled().names()) + ".",
+                    "There is no " + block.type() + " \"" + label + "\". Available: "
+                            + quoteAll(nested.labelled().names()) + ".",
                     block.labels().getFirst().range());
             diagnostics.add(NameSuggester.hint(label, nested.labelled().names())
                     .map(diagnostic::withHint)
@@ -252,7 +262,9 @@ public final class SchemaDecoder {
             return Optional.empty();
         }
         TreeMap<String, Value> byLabel = new TreeMap<>();
-        byLabel.put(label, decodeBody(block.body(), schema.get(), blockTitle, block.header(), path + "." + label + ".", Set.of()));
+        byLabel.put(
+                label,
+                decodeBody(block.body(), schema.get(), blockTitle, block.header(), path + "." + label + ".", Set.of()));
         return Optional.of(new Entries(byLabel));
     }
 

@@ -25,8 +25,9 @@ final class SizeSyntax {
             return Optional.empty();
         }
         int power = matcher.group(2).isEmpty() ? 0 : UNITS.indexOf(matcher.group(2)) + 1;
-        BigDecimal bytes =
-                new BigDecimal(matcher.group(1)).multiply(UNIT_FACTOR.pow(power)).setScale(0, RoundingMode.DOWN);
+        BigDecimal bytes = new BigDecimal(matcher.group(1))
+                .multiply(UNIT_FACTOR.pow(power))
+                .setScale(0, RoundingMode.DOWN);
         return bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0 ? Optional.of(bytes) : Optional.empty();
     }
 }

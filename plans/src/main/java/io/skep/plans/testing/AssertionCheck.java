@@ -33,8 +33,9 @@ public final class AssertionCheck {
         if (OpaqueValues.isUnknown(value.get())) {
             evaluation.report(unknownCondition(condition));
         } else if (result.isEmpty()) {
-            evaluation.report(Diagnostic.error("Invalid condition", "A condition must be true or false.", condition.range())
-                    .withValues(ConditionValues.of(condition, expressions)));
+            evaluation.report(
+                    Diagnostic.error("Invalid condition", "A condition must be true or false.", condition.range())
+                            .withValues(ConditionValues.of(condition, expressions)));
         } else if (!result.get()) {
             evaluation.fail(Diagnostic.error("Test assertion failed", errorMessage(assertion), condition.range())
                     .withValues(ConditionValues.of(condition, expressions)));
@@ -55,7 +56,9 @@ public final class AssertionCheck {
                                 : "The condition refers to a value that is known only after apply, but this run only plans.",
                         condition.range())
                 .withValues(ConditionValues.of(condition, expressions));
-        return applied ? diagnostic : diagnostic.withHint("Set command = apply, or use a value that is known during the plan.");
+        return applied
+                ? diagnostic
+                : diagnostic.withHint("Set command = apply, or use a value that is known during the plan.");
     }
 
     private String errorMessage(Assertion assertion) {

@@ -52,7 +52,9 @@ final class ConditionValues {
         boolean isCompound = operand instanceof Binary || operand instanceof Unary || operand instanceof Parentheses;
         if (isCompound) {
             collectOperands(operand);
-        } else if (!(operand instanceof Literal) && text.length() <= MAX_EXPRESSION_LENGTH && !collected.containsKey(text)) {
+        } else if (!(operand instanceof Literal)
+                && text.length() <= MAX_EXPRESSION_LENGTH
+                && !collected.containsKey(text)) {
             expressions
                     .evaluate(operand)
                     .value()

@@ -57,7 +57,9 @@ final class RunBlockReader {
                 singleBlock(body, "variables", problems)
                         .map(each -> attributesOf(each, problems))
                         .orElse(List.of()),
-                singleBlock(body, "plan_options", problems).map(this::readPlanOptions).orElse(PlanOptions.DEFAULT),
+                singleBlock(body, "plan_options", problems)
+                        .map(this::readPlanOptions)
+                        .orElse(PlanOptions.DEFAULT),
                 singleBlock(body, "world", problems),
                 body.blocks("assert").stream()
                         .flatMap(each -> readAssertion(each).stream())
@@ -116,7 +118,8 @@ final class RunBlockReader {
                 "Invalid attribute",
                 "\"" + name + "\" must be one of " + String.join(", ", allowed) + ".",
                 attribute.get().expression().range());
-        problems.add(NameSuggester.hint(keyword, allowed).map(diagnostic::withHint).orElse(diagnostic));
+        problems.add(
+                NameSuggester.hint(keyword, allowed).map(diagnostic::withHint).orElse(diagnostic));
         return defaultValue;
     }
 
@@ -148,8 +151,8 @@ final class RunBlockReader {
         List<Block> blocks = body.blocks(type);
         blocks.stream()
                 .skip(1)
-                .forEach(each ->
-                        problems.error("Duplicate block", "Only one \"" + type + "\" block is allowed.", each.header()));
+                .forEach(each -> problems.error(
+                        "Duplicate block", "Only one \"" + type + "\" block is allowed.", each.header()));
         return blocks.stream().findFirst();
     }
 

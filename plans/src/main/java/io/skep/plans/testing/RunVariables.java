@@ -59,7 +59,8 @@ public final class RunVariables {
         if (value.filter(OpaqueValues::containsUnknown).isPresent()) {
             problems.add(Diagnostic.error(
                             "Value is not known yet",
-                            "\"" + attribute.name() + "\" refers to an output that is known only after apply, " + "but the run that produces it only planned.",
+                            "\"" + attribute.name() + "\" refers to an output that is known only after apply, "
+                                    + "but the run that produces it only planned.",
                             attribute.expression().range())
                     .withHint("Set command = apply in that run."));
             return Optional.empty();

@@ -27,8 +27,15 @@ public final class TestFileReader {
             "run",
             BlockShape.of(
                     1,
-                    BlockShapes.of(
-                            Map.of("variables", UNLABELED, "plan_options", UNLABELED, "world", UNLABELED, "assert", UNLABELED)))));
+                    BlockShapes.of(Map.of(
+                            "variables",
+                            UNLABELED,
+                            "plan_options",
+                            UNLABELED,
+                            "world",
+                            UNLABELED,
+                            "assert",
+                            UNLABELED)))));
 
     private final Diagnostics problems;
 
@@ -45,7 +52,8 @@ public final class TestFileReader {
     private TestFile toTestFile(Document document) {
         Body body = document.body();
         AllowedNames.check("A test file", body, Set.of(), Set.of("variables", "run"), problems::add);
-        List<Block> runs = body.blocks("run").stream().filter(this::checkHasName).toList();
+        List<Block> runs =
+                body.blocks("run").stream().filter(this::checkHasName).toList();
         rejectDuplicateNames(runs);
         return new TestFile(
                 document,
@@ -66,7 +74,10 @@ public final class TestFileReader {
         if (run.labels().size() == 1) {
             return true;
         }
-        problems.error("Missing run name", "A run block requires exactly one label, for example: run \"creates_hosts\" { ... }.", run.header());
+        problems.error(
+                "Missing run name",
+                "A run block requires exactly one label, for example: run \"creates_hosts\" { ... }.",
+                run.header());
         return false;
     }
 

@@ -60,7 +60,8 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
     }
 
     /** Returns syntax errors and, if the topology could be read, the names that it does not declare. */
-    public List<Diagnostic> allProblems(Optional<Topology> loadedTopology, TopologyReader reader, List<Policy> policies) {
+    public List<Diagnostic> allProblems(
+            Optional<Topology> loadedTopology, TopologyReader reader, List<Policy> policies) {
         List<Diagnostic> all = new ArrayList<>(problems.list());
         loadedTopology.ifPresent(topology -> {
             TestReferenceValidator validator = new TestReferenceValidator(topology, reader, policies);
@@ -76,13 +77,15 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
 
     private static SortedMap<String, Path> findFiles(Path directory, Path testDirectory) {
         TreeMap<String, Path> found = new TreeMap<>();
-        for (Path searchDirectory : List.of(directory, directory.resolve(testDirectory).normalize())) {
+        for (Path searchDirectory :
+                List.of(directory, directory.resolve(testDirectory).normalize())) {
             if (Files.isDirectory(searchDirectory)) {
                 try (Stream<Path> entries = Files.list(searchDirectory)) {
                     entries.filter(file -> FILE_NAME.matcher(file.toString()).matches()
                                     && Files.isRegularFile(file)
                                     && !DirectoryFiles.isMetadata(file))
-                            .forEach(file -> found.put(directory.relativize(file).toString(), file));
+                            .forEach(
+                                    file -> found.put(directory.relativize(file).toString(), file));
                 } catch (IOException e) {
                     throw new UncheckedIOException("Cannot read directory " + searchDirectory, e);
                 }
@@ -100,7 +103,10 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
             String name = Path.of(requestedName).normalize().toString();
             Path file = found.get(name);
             if (file == null) {
-                throw new UserError("Test file " + requestedName + " was not found. " + (found.isEmpty() ? "This topology has no test files." : "Available test files: " + String.join(", ", found.keySet()) + "."));
+                throw new UserError("Test file " + requestedName + " was not found. "
+                        + (found.isEmpty()
+                                ? "This topology has no test files."
+                                : "Available test files: " + String.join(", ", found.keySet()) + "."));
             }
             selected.put(name, file);
         }

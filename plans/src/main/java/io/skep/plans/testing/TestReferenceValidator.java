@@ -83,7 +83,8 @@ public final class TestReferenceValidator {
                 .forEach(address -> names.add(address.block().toString()));
         return errorWithSuggestion(
                 "Unknown name in expect_failures",
-                "The topology does not declare " + expectation.text() + ". expect_failures can only list variables, checks, policies and resources.",
+                "The topology does not declare " + expectation.text()
+                        + ". expect_failures can only list variables, checks, policies and resources.",
                 expectation.range(),
                 expectation.text(),
                 names);

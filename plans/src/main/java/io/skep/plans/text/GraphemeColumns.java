@@ -32,7 +32,9 @@ public final class GraphemeColumns {
     }
 
     int column(int offsetInLine) {
-        return offsetInLine < columns.length ? columns[offsetInLine] : columns[columns.length - 1] + offsetInLine - columns.length + 1;
+        return offsetInLine < columns.length
+                ? columns[offsetInLine]
+                : columns[columns.length - 1] + offsetInLine - columns.length + 1;
     }
 
     /**

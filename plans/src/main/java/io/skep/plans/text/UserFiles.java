@@ -142,7 +142,8 @@ public final class UserFiles {
 
     private static ByteBuffer skipByteOrderMark(byte[] bytes) {
         int utf8MarkLength = startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
-        return ByteBuffer.wrap(bytes).position(detectCharset(bytes).equals(StandardCharsets.UTF_8) ? utf8MarkLength : 2);
+        return ByteBuffer.wrap(bytes)
+                .position(detectCharset(bytes).equals(StandardCharsets.UTF_8) ? utf8MarkLength : 2);
     }
 
     private static boolean startsWith(byte[] bytes, int... prefix) {

@@ -20,7 +20,8 @@ record ConfigureFake(Address address, Address target, String objectName, Entries
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
-        Command command = Command.mutating("dress", objectName, context.ownership().lineage());
+        Command command =
+                Command.mutating("dress", objectName, context.ownership().lineage());
         fleet.run(command.withInput(
                 fleet.encode(context.resolve(spec).with("name", Value.NOTHING)).getBytes(StandardCharsets.UTF_8)));
         return Entries.NONE;

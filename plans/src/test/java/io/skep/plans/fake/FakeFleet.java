@@ -86,8 +86,8 @@ public final class FakeFleet implements Hosts {
 
     /** Changes an attribute of an object outside skep. */
     public synchronized void changeExternally(String address, String attribute, Value value) {
-        objects.replaceAll(
-                object -> object.address.equals(address) ? object.withValues(object.values.with(attribute, value)) : object);
+        objects.replaceAll(object ->
+                object.address.equals(address) ? object.withValues(object.values.with(attribute, value)) : object);
     }
 
     /** Deletes an object outside skep. */
@@ -188,11 +188,12 @@ public final class FakeFleet implements Hosts {
                 }
             }
             case "dress" ->
-                found.ifPresent(object ->
-                        objects.replaceAll(candidate -> candidate.equals(object) ? object.withValues(merge(object.values, input)) : candidate));
-            case "strip" ->
                 found.ifPresent(object -> objects.replaceAll(candidate ->
-                        candidate.equals(object) ? object.withValues(Entries.NONE.with("size", object.values.get("size"))) : candidate));
+                        candidate.equals(object) ? object.withValues(merge(object.values, input)) : candidate));
+            case "strip" ->
+                found.ifPresent(object -> objects.replaceAll(candidate -> candidate.equals(object)
+                        ? object.withValues(Entries.NONE.with("size", object.values.get("size")))
+                        : candidate));
             case "remove" -> found.ifPresent(objects::remove);
             default -> throw new IllegalArgumentException("unknown fleet command: " + verb);
         }

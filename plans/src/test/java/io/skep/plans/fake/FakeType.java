@@ -85,10 +85,12 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         Entries outputs = Entries.NONE.with("id", Values.text(id));
         return Optional.of(
-                switch (read(context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs))) {
+                switch (read(
+                        context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs))) {
                     case Observed.Present(Entries values, Entries found) ->
                         found.get("id").equals(Values.text(id))
                                 ? new Observed.Present(values, found)
@@ -140,7 +142,10 @@ public record FakeType(String kind) implements ResourceType {
                         new ConfigureFake(address, target(address, after), objectName(address, after), after));
             case Change.Update update ->
                 List.of(new ConfigureFake(
-                        address, target(address, update.after()), objectName(address, update.after()), RemovedFakeValues.desiredWithRemovals(update)));
+                        address,
+                        target(address, update.after()),
+                        objectName(address, update.after()),
+                        RemovedFakeValues.desiredWithRemovals(update)));
             case Change.Delete(Address _, Entries before, String _) ->
                 List.of(
                         new ResetFake(address, target(address, before), objectName(address, before)),
@@ -155,17 +160,23 @@ public record FakeType(String kind) implements ResourceType {
         Value address = Values.text(dependencyChange.address().toString());
         return dependencyChange instanceof Change.NoOp || !desired.get("from").equals(address)
                 ? List.of()
-                : List.of(new Difference("from", address, Values.text(dependencyChange.address() + ", changed"), false));
+                : List.of(
+                        new Difference("from", address, Values.text(dependencyChange.address() + ", changed"), false));
     }
 
     /** An object with the color {@code shy} is reset before the object named by its {@code from} changes. */
     @Override
-    public List<Step> stepsBeforeDependencyChange(Change.Update change, Change dependencyChange, PlanContext planContext) {
+    public List<Step> stepsBeforeDependencyChange(
+            Change.Update change, Change dependencyChange, PlanContext planContext) {
         Address address = change.address();
         Entries after = change.after();
-        boolean resetsFirst = Values.textOf(after, "color").filter("shy"::equals).isPresent()
-                && after.get("from").equals(Values.text(dependencyChange.address().toString()));
-        return resetsFirst ? List.of(new ResetFake(address, target(address, after), objectName(address, after))) : List.of();
+        boolean resetsFirst =
+                Values.textOf(after, "color").filter("shy"::equals).isPresent()
+                        && after.get("from")
+                                .equals(Values.text(dependencyChange.address().toString()));
+        return resetsFirst
+                ? List.of(new ResetFake(address, target(address, after), objectName(address, after)))
+                : List.of();
     }
 
     @Override

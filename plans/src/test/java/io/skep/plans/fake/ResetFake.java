@@ -18,7 +18,8 @@ record ResetFake(Address address, Address target, String objectName) implements 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         FakeConnection fleet = (FakeConnection) context.connect(FakeFleet.HOST);
-        Command command = Command.mutating("strip", objectName, context.ownership().lineage());
+        Command command =
+                Command.mutating("strip", objectName, context.ownership().lineage());
         fleet.run(command);
         return Entries.NONE;
     }

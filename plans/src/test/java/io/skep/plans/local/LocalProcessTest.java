@@ -71,8 +71,9 @@ class LocalProcessTest {
     @Test
     void fails_if_the_program_succeeds_without_reading_all_input() {
         byte[] large = new byte[1_000_000];
-        assertThatThrownBy(() ->
-                        LocalProcess.quiet(List.of("true"), TIMEOUT).withInput(large).run())
+        assertThatThrownBy(() -> LocalProcess.quiet(List.of("true"), TIMEOUT)
+                        .withInput(large)
+                        .run())
                 .isInstanceOf(IOException.class)
                 .hasMessage("true did not read all of its input");
     }

@@ -56,8 +56,8 @@ class CommandTest {
 
     @Test
     void standard_input_is_not_part_of_the_command_text() {
-        Command command =
-                Command.mutating("chpasswd").withInput("root:hunter2".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        Command command = Command.mutating("chpasswd")
+                .withInput("root:hunter2".getBytes(java.nio.charset.StandardCharsets.UTF_8));
 
         assertThat(command.line()).isEqualTo("chpasswd");
         assertThat(command.toString()).doesNotContain("hunter2");

@@ -53,8 +53,8 @@ class JumpResolverTest {
         putHost(CHARLIE, endpointAt("192.0.2.3").through(new Jump.OfTopology("host.bravo")));
 
         Endpoint expected = endpointAt("192.0.2.3")
-                .through(
-                        new Jump.Machine("bravo", endpointAt("192.0.2.2").through(new Jump.Machine("alpha", endpointAt("192.0.2.1")))));
+                .through(new Jump.Machine(
+                        "bravo", endpointAt("192.0.2.2").through(new Jump.Machine("alpha", endpointAt("192.0.2.1")))));
         assertThat(Endpoint.fromOutputs(resolver.resolve(CHARLIE))).contains(expected);
 
         putHost(ALPHA, endpointAt("192.0.2.9"));
@@ -68,8 +68,8 @@ class JumpResolverTest {
         putHost(BRAVO, endpointAt("192.0.2.2").through(machine));
 
         assertThat(Endpoint.fromOutputs(resolver.resolve(BRAVO)).orElseThrow().via())
-                .contains(
-                        new Jump.Machine("gate", endpointAt("192.0.2.7").through(new Jump.Machine("alpha", endpointAt("192.0.2.1")))));
+                .contains(new Jump.Machine(
+                        "gate", endpointAt("192.0.2.7").through(new Jump.Machine("alpha", endpointAt("192.0.2.1")))));
     }
 
     @Test
@@ -77,15 +77,13 @@ class JumpResolverTest {
         putHost(BRAVO, endpointAt("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
         assertThatThrownBy(() -> resolver.resolve(BRAVO))
                 .isInstanceOfSatisfying(
-                        RemoteException.class,
-                        e -> assertThat(e.retryable()).isTrue())
+                        RemoteException.class, e -> assertThat(e.retryable()).isTrue())
                 .hasMessage("host.bravo is reached through host.alpha, which has no address yet");
 
         putHost(ALPHA, endpointAt("192.0.2.1").through(new Jump.OfTopology("host.bravo")));
         assertThatThrownBy(() -> resolver.resolve(BRAVO))
                 .isInstanceOfSatisfying(
-                        RemoteException.class,
-                        e -> assertThat(e.retryable()).isFalse())
+                        RemoteException.class, e -> assertThat(e.retryable()).isFalse())
                 .hasMessage(
                         "the jump hosts of host.bravo form a cycle: host.bravo through host.alpha through host.bravo");
     }

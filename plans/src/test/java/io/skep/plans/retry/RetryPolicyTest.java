@@ -45,7 +45,8 @@ class RetryPolicyTest {
 
     @Test
     void polling_returns_the_first_result() throws Exception {
-        assertThat(THREE_ATTEMPTS.poll(() -> Optional.of(calls.incrementAndGet()).filter(call -> call > 1)))
+        assertThat(THREE_ATTEMPTS.poll(
+                        () -> Optional.of(calls.incrementAndGet()).filter(call -> call > 1)))
                 .contains(2);
     }
 

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AttributeConversionTest {
 
-    private static final SourceRange RANGE = new SourceRange("main.hcl", new SourcePosition(3, 7, 0), new SourcePosition(3, 9, 2));
+    private static final SourceRange RANGE =
+            new SourceRange("main.hcl", new SourcePosition(3, 7, 0), new SourcePosition(3, 9, 2));
     private static final Source SOURCE = new Source("var.x", Entries.NONE);
 
     @ParameterizedTest
@@ -93,7 +94,8 @@ class AttributeConversionTest {
     @Test
     void reports_the_expected_and_actual_types() {
         assertThat(conversionError(Values.text("5.5"), new Type.Number(true)))
-                .isEqualTo("main.hcl:3:7: Wrong type of value; \"delay\" must be a whole number, but it is a string," + " \"5.5\".");
+                .isEqualTo("main.hcl:3:7: Wrong type of value; \"delay\" must be a whole number, but it is a string,"
+                        + " \"5.5\".");
         assertThat(conversionError(Entries.NONE, new Type.Text())).contains("must be a string, but it is an object.");
         assertThat(conversionError(Values.number(1), new Type.Bool()))
                 .contains("must be true or false")
@@ -128,8 +130,10 @@ class AttributeConversionTest {
     void sorts_and_deduplicates_an_unordered_list() {
         Items list = Values.texts(List.of("b", "a", "b"));
 
-        assertThat(convertAndPrint(list, new Type.ListOf(new Type.Text(), false))).isEqualTo("[\"a\", \"b\"]");
-        assertThat(convertAndPrint(list, new Type.ListOf(new Type.Text(), true))).isEqualTo("[\"b\", \"a\", \"b\"]");
+        assertThat(convertAndPrint(list, new Type.ListOf(new Type.Text(), false)))
+                .isEqualTo("[\"a\", \"b\"]");
+        assertThat(convertAndPrint(list, new Type.ListOf(new Type.Text(), true)))
+                .isEqualTo("[\"b\", \"a\", \"b\"]");
         assertThat(convertAndPrint(new Unique(new TreeSet<>(Set.of("y", "x"))), new Type.ListOf(new Type.Text(), true)))
                 .isEqualTo("[\"x\", \"y\"]");
     }
@@ -180,7 +184,8 @@ class AttributeConversionTest {
 
     private static String conversionError(Value value, Type type) {
         Diagnostics diagnostics = new Diagnostics();
-        assertThat(AttributeConversion.convert(value, type, "delay", RANGE, diagnostics)).isEmpty();
+        assertThat(AttributeConversion.convert(value, type, "delay", RANGE, diagnostics))
+                .isEmpty();
         return diagnostics.list().getFirst().toString();
     }
 }

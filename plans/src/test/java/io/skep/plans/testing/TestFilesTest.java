@@ -98,7 +98,8 @@ class TestFilesTest {
 
     @Test
     void runs_only_the_selected_files() throws IOException {
-        playground.write("one.skeptest.hcl", PLAN_ONLY_TEST)
+        playground
+                .write("one.skeptest.hcl", PLAN_ONLY_TEST)
                 .write("tests/two.skeptest.hcl", PLAN_ONLY_TEST)
                 .write("other/three.skeptest.hcl", PLAN_ONLY_TEST);
 
@@ -110,8 +111,8 @@ class TestFilesTest {
                 .doesNotContain("two");
         Left missing = playground.run("test", "-filter=two.skeptest.hcl");
         assertThat(missing.err())
-                .contains(
-                        "Test file two.skeptest.hcl was not found. " + "Available test files: one.skeptest.hcl, tests/two.skeptest.hcl.");
+                .contains("Test file two.skeptest.hcl was not found. "
+                        + "Available test files: one.skeptest.hcl, tests/two.skeptest.hcl.");
         assertThat(missing.exit()).isEqualTo(1);
     }
 
@@ -153,13 +154,16 @@ class TestFilesTest {
                 .doesNotContain("not declare host.none");
         assertThat(result.exit()).isEqualTo(1);
         assertThat(playground.run("validate", "-var=key=k", "-no-tests").exit()).isZero();
-        assertThat(playground.run("validate", "-var=key=k", "-test-directory=other").exit())
+        assertThat(playground
+                        .run("validate", "-var=key=k", "-test-directory=other")
+                        .exit())
                 .isZero();
     }
 
     @Test
     void fmt_formats_test_files() throws IOException {
-        playground.write("one.skeptest.hcl", "variables{key=\"k\"}\n")
+        playground
+                .write("one.skeptest.hcl", "variables{key=\"k\"}\n")
                 .write("tests/two.skeptest.hcl", "run \"x\" {\ncommand=plan\n}\n");
 
         playground.run("fmt", "-recursive");

@@ -38,8 +38,7 @@ class StandaloneJarTest {
             Object instance = mapper.getConstructor().newInstance();
             Object tree = mapper.getMethod("readTree", String.class)
                     .invoke(instance, "b \"x\" { c = upper(\"y\") }\nd = 1 + 1\n");
-            Object output =
-                    mapper.getMethod("writeValueAsString", Object.class).invoke(instance, tree);
+            Object output = mapper.getMethod("writeValueAsString", Object.class).invoke(instance, tree);
 
             assertThat(output.toString()).startsWith("d = 2\n").contains("x = {", "c = \"$${upper(\\\"y\\\")}\"");
             assertThatThrownBy(() -> loader.loadClass(Schema.class.getName()))
@@ -78,7 +77,8 @@ class StandaloneJarTest {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
                 Stream<Path> files = Files.walk(classesDirectory().resolve(LIBRARY))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                out.putNextEntry(new JarEntry(classesDirectory().relativize(file).toString()));
+                out.putNextEntry(
+                        new JarEntry(classesDirectory().relativize(file).toString()));
                 out.write(Files.readAllBytes(file));
             }
         }

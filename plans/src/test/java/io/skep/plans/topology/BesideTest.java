@@ -79,8 +79,8 @@ class BesideTest {
         }
     }
 
-    private static final List<BlockType> TYPES =
-            Stream.concat(Example.TYPES.stream(), Stream.of(new PileBlockType())).toList();
+    private static final List<BlockType> TYPES = Stream.concat(Example.TYPES.stream(), Stream.of(new PileBlockType()))
+            .toList();
     private static final Address THING_A = Address.of("thing", "all_a");
     private static final Address THING_B = Address.of("thing", "all_b");
 

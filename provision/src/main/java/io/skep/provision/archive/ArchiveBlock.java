@@ -45,6 +45,9 @@ public final class ArchiveBlock implements BlockType {
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
         return List.of(new Resource(
-                block.address(), block.body(), block.dependencies(), block.range().toString()));
+                block.address(),
+                block.body(),
+                block.dependencies(),
+                block.range().toString()));
     }
 }

@@ -19,7 +19,8 @@ import java.util.Optional;
  *
  * @param rebuild whether to rebuild an existing archive that skep built
  */
-record BuildArchive(Address address, Entries spec, @JsonProperty("anew") boolean rebuild) implements Step {
+record BuildArchive(
+        Address address, Entries spec, @JsonProperty("anew") boolean rebuild) implements Step {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
@@ -42,7 +43,8 @@ record BuildArchive(Address address, Entries spec, @JsonProperty("anew") boolean
         }
         List<String> args = Values.textsOf(resolvedSpec, "build");
         if (args.isEmpty()) {
-            throw new UserError(address + ": " + archive.file() + " does not exist. Create the file, or set \"build\" to a command that creates it.");
+            throw new UserError(address + ": " + archive.file()
+                    + " does not exist. Create the file, or set \"build\" to a command that creates it.");
         }
         try {
             archive.startBuild();
@@ -67,6 +69,12 @@ record BuildArchive(Address address, Entries spec, @JsonProperty("anew") boolean
     }
 
     private static LocalProcess buildProcess(List<String> args, ApplyContext context) {
-        return new LocalProcess(args, Optional.of(context.directory()), Optional.empty(), TIMEOUT, context::progress, context::progress);
+        return new LocalProcess(
+                args,
+                Optional.of(context.directory()),
+                Optional.empty(),
+                TIMEOUT,
+                context::progress,
+                context::progress);
     }
 }

@@ -90,7 +90,8 @@ public record ImageArchive(List<Image> images) {
         for (JsonNode image : JSON.readTree(manifest)) {
             List<String> tags = new ArrayList<>();
             image.path("RepoTags").forEach(tag -> tags.add(tag.asString()));
-            images.add(new Image(tags, "sha256:" + parseDigest(image.path("Config").asString(""))));
+            images.add(
+                    new Image(tags, "sha256:" + parseDigest(image.path("Config").asString(""))));
         }
         return images;
     }

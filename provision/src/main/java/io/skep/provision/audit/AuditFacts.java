@@ -69,7 +69,9 @@ public record AuditFacts(
         return new AuditFacts(
                 firstJsonObject(lines, "info"),
                 firstJsonObject(lines, "daemon"),
-                valuesOf(lines, "argument").stream().map(AuditFacts::expandShortFlag).toList(),
+                valuesOf(lines, "argument").stream()
+                        .map(AuditFacts::expandShortFlag)
+                        .toList(),
                 parsePaths(valuesOf(lines, "place")),
                 parseFiles(valuesOf(lines, "file")),
                 valuesOf(lines, "rule"),
@@ -80,8 +82,12 @@ public record AuditFacts(
                 lines.containsKey("apart"),
                 valuesOf(lines, "socket"),
                 valuesOf(lines, "managers"),
-                valuesOf(lines, "container").stream().map(JsonValues::parseEntries).toList(),
-                valuesOf(lines, "network").stream().map(JsonValues::parseEntries).toList(),
+                valuesOf(lines, "container").stream()
+                        .map(JsonValues::parseEntries)
+                        .toList(),
+                valuesOf(lines, "network").stream()
+                        .map(JsonValues::parseEntries)
+                        .toList(),
                 new TreeSet<>(valuesOf(lines, "sshd")),
                 new TreeSet<>(valuesOf(lines, "free")));
     }
@@ -116,7 +122,8 @@ public record AuditFacts(
 
     /** Returns an engine setting from daemon.json or from the command line, or empty if it is not set. */
     Optional<String> setting(String key) {
-        return Values.textOf(settings, key).or(() -> flagValues("--" + key).stream().findFirst());
+        return Values.textOf(settings, key)
+                .or(() -> flagValues("--" + key).stream().findFirst());
     }
 
     /**
@@ -184,7 +191,8 @@ public record AuditFacts(
         lines.stream()
                 .map(line -> line.split(" ", 3))
                 .filter(fields -> fields.length == 3 && fields[0].matches("[0-7]{1,5}"))
-                .forEach(fields -> files.put(fields[2], new FilePermissions(Integer.parseInt(fields[0], 8), fields[1])));
+                .forEach(fields ->
+                        files.put(fields[2], new FilePermissions(Integer.parseInt(fields[0], 8), fields[1])));
         return files;
     }
 }

@@ -115,7 +115,8 @@ public final class AuditProbe {
     public static AuditFacts collect(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult result = host.look(COMMAND);
         if (!result.isSuccess()) {
-            throw new RemoteException("the audit script failed: " + result.stderr().strip(), false);
+            throw new RemoteException(
+                    "the audit script failed: " + result.stderr().strip(), false);
         }
         return AuditFacts.parse(result.stdout());
     }

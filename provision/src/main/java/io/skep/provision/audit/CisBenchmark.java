@@ -14,7 +14,12 @@ public final class CisBenchmark {
 
     /** All controls, in benchmark order. */
     public static final List<CisControl> CONTROLS = Stream.of(
-                    HostControls.ALL, DaemonControls.ALL, FileControls.ALL, ImageControls.ALL, ContainerControls.ALL, SwarmControls.ALL)
+                    HostControls.ALL,
+                    DaemonControls.ALL,
+                    FileControls.ALL,
+                    ImageControls.ALL,
+                    ContainerControls.ALL,
+                    SwarmControls.ALL)
             .flatMap(List::stream)
             .toList();
 

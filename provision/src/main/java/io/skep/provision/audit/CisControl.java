@@ -27,11 +27,14 @@ public record CisControl(String number, String title, String setting, Function<A
     }
 
     /** Creates a control that checks a setting of the running engine. */
-    static CisControl setting(String number, String title, String setting, Function<AuditFacts, ControlResult> evaluator) {
+    static CisControl setting(
+            String number, String title, String setting, Function<AuditFacts, ControlResult> evaluator) {
         return new CisControl(
                 number,
                 title,
                 setting,
-                facts -> facts.isEngineRunning() ? evaluator.apply(facts) : ControlResult.notApplicable("the engine is not running"));
+                facts -> facts.isEngineRunning()
+                        ? evaluator.apply(facts)
+                        : ControlResult.notApplicable("the engine is not running"));
     }
 }

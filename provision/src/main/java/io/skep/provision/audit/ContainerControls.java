@@ -20,7 +20,9 @@ final class ContainerControls {
             CisControl.forEngine(
                     "5.1",
                     "Swarm mode is disabled unless it is needed",
-                    facts -> facts.isInSwarm() ? ControlResult.notApplicable("the host is a swarm node") : ControlResult.pass("swarm mode is disabled")),
+                    facts -> facts.isInSwarm()
+                            ? ControlResult.notApplicable("the host is a swarm node")
+                            : ControlResult.pass("swarm mode is disabled")),
             CisControl.forEngine(
                     "5.2",
                     "Containers have an AppArmor profile",
@@ -33,32 +35,59 @@ final class ContainerControls {
                                             .isEmpty())
                             : ControlResult.notApplicable("AppArmor is not enabled on the host")),
             CisControl.forEngine("5.3", "Containers have SELinux labels", ContainerControls::checkSelinux),
-            forContainers("5.4", "Containers have only the default capabilities", "extra capabilities", ContainerInspection::hasExtraCapabilities),
+            forContainers(
+                    "5.4",
+                    "Containers have only the default capabilities",
+                    "extra capabilities",
+                    ContainerInspection::hasExtraCapabilities),
             forContainers("5.5", "Containers are not privileged", "privileged", ContainerInspection::isPrivileged),
-            forContainers("5.6", "Containers do not mount host system directories", "system directory mounted", ContainerInspection::mountsSystemDirectory),
+            forContainers(
+                    "5.6",
+                    "Containers do not mount host system directories",
+                    "system directory mounted",
+                    ContainerInspection::mountsSystemDirectory),
             CisControl.forEngine(
                     "5.7",
                     "Containers do not run an SSH server",
-                    facts -> checkContainers(facts, "running sshd", container -> facts.sshContainerIds().contains(ContainerInspection.id(container)))),
-            forContainers("5.8", "Containers do not publish ports below 1024", "privileged port published", ContainerInspection::publishesPrivilegedPort),
-            CisControl.manual("5.9", "Containers expose only the ports they need", "review the ports in `skep ps` and `docker ps`"),
+                    facts -> checkContainers(
+                            facts,
+                            "running sshd",
+                            container -> facts.sshContainerIds().contains(ContainerInspection.id(container)))),
+            forContainers(
+                    "5.8",
+                    "Containers do not publish ports below 1024",
+                    "privileged port published",
+                    ContainerInspection::publishesPrivilegedPort),
+            CisControl.manual(
+                    "5.9",
+                    "Containers expose only the ports they need",
+                    "review the ports in `skep ps` and `docker ps`"),
             forContainers(
                     "5.10",
                     "Containers do not use the host network",
                     "on the host network",
-                    container -> ContainerInspection.sharesHostNamespace(container, "NetworkMode") || ContainerInspection.isOnNetwork(container, "host")),
+                    container -> ContainerInspection.sharesHostNamespace(container, "NetworkMode")
+                            || ContainerInspection.isOnNetwork(container, "host")),
             forContainers(
                     "5.11",
                     "Containers have a memory limit",
                     "no limit",
                     container -> ContainerInspection.numericSetting(container, "Memory") == 0),
-            forContainers("5.12", "Containers have CPU shares or a CPU limit", "no shares or limit", ContainerInspection::hasUnlimitedCpu),
+            forContainers(
+                    "5.12",
+                    "Containers have CPU shares or a CPU limit",
+                    "no shares or limit",
+                    ContainerInspection::hasUnlimitedCpu),
             forContainers(
                     "5.13",
                     "Containers have a read-only root file system",
                     "writable",
                     container -> !ContainerInspection.isEnabled(container, "ReadonlyRootfs")),
-            forContainers("5.14", "Published ports are bound to a specific address", "bound to all addresses", ContainerInspection::publishesOnAllAddresses),
+            forContainers(
+                    "5.14",
+                    "Published ports are bound to a specific address",
+                    "bound to all addresses",
+                    ContainerInspection::publishesOnAllAddresses),
             forContainers(
                     "5.15",
                     "Failed containers restart at most five times",
@@ -74,12 +103,20 @@ final class ContainerControls {
                     "Containers do not share the host's IPC namespace",
                     "in the host IPC namespace",
                     container -> ContainerInspection.sharesHostNamespace(container, "IpcMode")),
-            forContainers("5.18", "Containers have no access to host devices", "with host devices", ContainerInspection::hasDevices),
+            forContainers(
+                    "5.18",
+                    "Containers have no access to host devices",
+                    "with host devices",
+                    ContainerInspection::hasDevices),
             CisControl.manual(
                     "5.19",
                     "Containers override the default ulimits only where needed",
                     "the right limits depend on your workloads"),
-            forContainers("5.20", "Mounts do not use shared propagation", "shared mount", ContainerInspection::hasSharedMount),
+            forContainers(
+                    "5.20",
+                    "Mounts do not use shared propagation",
+                    "shared mount",
+                    ContainerInspection::hasSharedMount),
             forContainers(
                     "5.21",
                     "Containers do not share the host's UTS namespace",
@@ -87,7 +124,10 @@ final class ContainerControls {
                     container -> ContainerInspection.sharesHostNamespace(container, "UTSMode")),
             CisControl.forEngine("5.22", "Containers have a seccomp profile", facts -> {
                 boolean enabledByDefault = DaemonControls.hasDefaultSeccompProfile(facts);
-                return checkContainers(facts, "seccomp disabled", container -> ContainerInspection.isSeccompDisabled(container, enabledByDefault));
+                return checkContainers(
+                        facts,
+                        "seccomp disabled",
+                        container -> ContainerInspection.isSeccompDisabled(container, enabledByDefault));
             }),
             CisControl.manual("5.23", "`docker exec --privileged` is not used", REVIEW_AUDIT_LOG),
             CisControl.manual("5.24", "`docker exec --user=root` is not used", REVIEW_AUDIT_LOG),
@@ -107,7 +147,8 @@ final class ContainerControls {
                         "can gain privileges",
                         container -> facts.escalatableContainerIds().contains(ContainerInspection.id(container))
                                 || ContainerInspection.hasSecurityOption(container, "no-new-privileges=false")
-                                || (!enabledByDefault && !ContainerInspection.hasSecurityOption(container, "no-new-privileges")));
+                                || (!enabledByDefault
+                                        && !ContainerInspection.hasSecurityOption(container, "no-new-privileges")));
             }),
             forContainers(
                     "5.27",
@@ -123,13 +164,21 @@ final class ContainerControls {
                     "Containers have a PIDs limit",
                     "no limit",
                     container -> ContainerInspection.numericSetting(container, "PidsLimit") <= 0),
-            forContainers("5.30", "Containers do not use the default bridge network", "on the default bridge", container -> ContainerInspection.isOnNetwork(container, "bridge")),
+            forContainers(
+                    "5.30",
+                    "Containers do not use the default bridge network",
+                    "on the default bridge",
+                    container -> ContainerInspection.isOnNetwork(container, "bridge")),
             forContainers(
                     "5.31",
                     "Containers do not share the host's user namespace",
                     "in the host user namespace",
                     container -> ContainerInspection.sharesHostNamespace(container, "UsernsMode")),
-            forContainers("5.32", "Containers do not mount the Docker socket", "socket mounted", ContainerInspection::mountsDockerSocket),
+            forContainers(
+                    "5.32",
+                    "Containers do not mount the Docker socket",
+                    "socket mounted",
+                    ContainerInspection::mountsDockerSocket),
             CisControl.manual("6.1", "Unused images are removed", "run `docker image prune -a` to remove them"),
             CisControl.manual("6.2", "Unused containers are removed", "run `docker container prune` to remove them"));
 
@@ -144,18 +193,25 @@ final class ContainerControls {
     private static ControlResult checkSelinux(AuditFacts facts) {
         boolean engineUsesSelinux = facts.hasSecurityOption("name=selinux");
         return engineUsesSelinux || facts.path(SELINUX_ENFORCE_FILE).isPresent()
-                ? checkContainers(facts, "no SELinux label", container -> !engineUsesSelinux || ContainerInspection.hasSecurityOption(container, "label=disable"))
+                ? checkContainers(
+                        facts,
+                        "no SELinux label",
+                        container ->
+                                !engineUsesSelinux || ContainerInspection.hasSecurityOption(container, "label=disable"))
                 : ControlResult.notApplicable("SELinux is not enabled on the host");
     }
 
     private static ControlResult checkContainers(AuditFacts facts, String problem, Predicate<Entries> violates) {
-        List<String> violators =
-                facts.containers().stream().filter(violates).map(ContainerInspection::name).toList();
+        List<String> violators = facts.containers().stream()
+                .filter(violates)
+                .map(ContainerInspection::name)
+                .toList();
         if (facts.containers().isEmpty()) {
             return ControlResult.notApplicable("no containers are running");
         }
         return violators.isEmpty()
-                ? ControlResult.pass("all running containers comply (" + facts.containers().size() + ")")
+                ? ControlResult.pass(
+                        "all running containers comply (" + facts.containers().size() + ")")
                 : ControlResult.fail(problem + ": " + AbbreviatedList.format(violators));
     }
 }

@@ -28,7 +28,8 @@ final class ContainerInspection {
             "SETUID",
             "SYS_CHROOT");
 
-    private static final Set<String> SENSITIVE_DIRECTORIES = Set.of("/boot", "/dev", "/etc", "/lib", "/proc", "/sys", "/usr");
+    private static final Set<String> SENSITIVE_DIRECTORIES =
+            Set.of("/boot", "/dev", "/etc", "/lib", "/proc", "/sys", "/usr");
     private static final Set<String> SOCKET_PARENT_DIRECTORIES = Set.of("/", "/run", "/var/run");
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
     private static final int MAX_RESTARTS = 5;
@@ -141,7 +142,9 @@ final class ContainerInspection {
             boolean writable = Values.boolOf(mount, "RW").orElse(false);
             return source.equals("/")
                     || SENSITIVE_DIRECTORIES.contains(source)
-                    || (writable && SENSITIVE_DIRECTORIES.stream().anyMatch(directory -> source.startsWith(directory + "/")));
+                    || (writable
+                            && SENSITIVE_DIRECTORIES.stream()
+                                    .anyMatch(directory -> source.startsWith(directory + "/")));
         });
     }
 

@@ -11,7 +11,8 @@ final class DaemonControls {
 
     static final List<CisControl> ALL = List.of(
             CisControl.forEngine("2.1", "The engine runs rootless where possible", DaemonControls::checkRootless),
-            requireSetting("2.2", "Traffic between containers on the default bridge is blocked", "icc", "true", "false"),
+            requireSetting(
+                    "2.2", "Traffic between containers on the default bridge is blocked", "icc", "true", "false"),
             CisControl.setting("2.3", "The engine's log level is info", "log-level", facts -> {
                 boolean debug = facts.setting("debug").filter("true"::equals).isPresent();
                 String level = debug ? "debug" : facts.setting("log-level").orElse("info");
@@ -20,7 +21,8 @@ final class DaemonControls {
             requireSetting("2.4", "The engine is allowed to manage iptables rules", "iptables", "true", "true"),
             CisControl.setting("2.5", "No insecure registries are configured", "insecure-registries", facts -> {
                 boolean configured = facts.isSet("insecure-registries", "insecure-registry");
-                return ControlResult.of(!configured, configured ? "insecure-registries is set" : "insecure-registries is not set");
+                return ControlResult.of(
+                        !configured, configured ? "insecure-registries is set" : "insecure-registries is not set");
             }),
             CisControl.setting("2.6", "The storage driver is not aufs", "storage-driver", facts -> {
                 String driver = Values.textOf(facts.info(), "driver").orElse("");
@@ -30,20 +32,31 @@ final class DaemonControls {
             CisControl.setting("2.8", "Default ulimits are configured", "default-ulimits", facts -> {
                 boolean configured = facts.isSet("default-ulimits", "default-ulimit");
                 return ControlResult.of(
-                        configured, configured ? "default-ulimits is set" : "default-ulimits is not set; add options = { default-ulimits = { ... } }");
+                        configured,
+                        configured
+                                ? "default-ulimits is set"
+                                : "default-ulimits is not set; add options = { default-ulimits = { ... } }");
             }),
             CisControl.setting("2.9", "User namespace remapping is enabled", "userns-remap", facts -> {
                 boolean remapped = facts.hasSecurityOption("name=userns");
                 return ControlResult.of(remapped, "users are " + (remapped ? "" : "not ") + "remapped");
             }),
             requireSetting("2.10", "The engine uses the default cgroup parent", "cgroup-parent", "", ""),
-            CisControl.setting("2.11", "The base device size is left at its default", "storage-opts", DaemonControls::checkBaseSize),
-            CisControl.setting("2.12", "An authorization plugin controls client access", "authorization-plugins", facts -> {
-                boolean configured = facts.isSet("authorization-plugins", "authorization-plugin");
-                return ControlResult.of(configured, configured ? "a plugin is configured" : "no plugin is configured");
-            }),
-            CisControl.setting("2.13", "Container logs are sent to a remote system", "log-driver", DaemonControls::checkLogDriver),
-            requireSetting("2.14", "Containers cannot gain new privileges by default", "no-new-privileges", "false", "true"),
+            CisControl.setting(
+                    "2.11",
+                    "The base device size is left at its default",
+                    "storage-opts",
+                    DaemonControls::checkBaseSize),
+            CisControl.setting(
+                    "2.12", "An authorization plugin controls client access", "authorization-plugins", facts -> {
+                        boolean configured = facts.isSet("authorization-plugins", "authorization-plugin");
+                        return ControlResult.of(
+                                configured, configured ? "a plugin is configured" : "no plugin is configured");
+                    }),
+            CisControl.setting(
+                    "2.13", "Container logs are sent to a remote system", "log-driver", DaemonControls::checkLogDriver),
+            requireSetting(
+                    "2.14", "Containers cannot gain new privileges by default", "no-new-privileges", "false", "true"),
             CisControl.setting("2.15", "Containers keep running while the engine restarts", "live-restore", facts -> {
                 boolean enabled = Values.boolOf(facts.info(), "restore").orElse(false);
                 return facts.isInSwarm()
@@ -66,10 +79,12 @@ final class DaemonControls {
     private DaemonControls() {}
 
     /** Creates a control that requires a daemon.json key to have a specific value. */
-    private static CisControl requireSetting(String number, String title, String key, String defaultValue, String requiredValue) {
+    private static CisControl requireSetting(
+            String number, String title, String key, String defaultValue, String requiredValue) {
         Function<AuditFacts, ControlResult> evaluator = facts -> {
             String value = facts.setting(key).orElse(defaultValue);
-            return ControlResult.of(value.equals(requiredValue), value.isEmpty() ? key + " is not set" : key + " is " + value);
+            return ControlResult.of(
+                    value.equals(requiredValue), value.isEmpty() ? key + " is not set" : key + " is " + value);
         };
         return CisControl.setting(number, title, key, evaluator);
     }
@@ -87,12 +102,18 @@ final class DaemonControls {
 
     private static ControlResult checkTls(AuditFacts facts) {
         // An address without a scheme is a TCP address.
-        boolean listensOnTcp = Stream.concat(facts.flagValues("--host").stream(), Values.textsOf(facts.settings(), "hosts").stream())
-                        .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
-                || facts.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
-        boolean verifiesClients = facts.setting("tlsverify").filter("true"::equals).isPresent();
+        boolean listensOnTcp =
+                Stream.concat(facts.flagValues("--host").stream(), Values.textsOf(facts.settings(), "hosts").stream())
+                                .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
+                        || facts.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
+        boolean verifiesClients =
+                facts.setting("tlsverify").filter("true"::equals).isPresent();
         return listensOnTcp
-                ? ControlResult.of(verifiesClients, verifiesClients ? "tlsverify is enabled" : "anyone who can reach the port has root access to the host")
+                ? ControlResult.of(
+                        verifiesClients,
+                        verifiesClients
+                                ? "tlsverify is enabled"
+                                : "anyone who can reach the port has root access to the host")
                 : ControlResult.notApplicable("the engine does not listen on TCP");
     }
 

@@ -19,7 +19,10 @@ final class FileControls {
             modeControl("3.4", "docker.socket", 0644),
             ownerControl("3.5", "/etc/docker", ROOT),
             modeControl("3.6", "/etc/docker", 0755),
-            registryCertsControl("3.7", "are owned by root:root", permissions -> permissions.owner().equals(ROOT)),
+            registryCertsControl(
+                    "3.7",
+                    "are owned by root:root",
+                    permissions -> permissions.owner().equals(ROOT)),
             registryCertsControl("3.8", "have mode 444 or stricter", permissions -> isWithinMode(permissions, 0444)),
             tlsFileControl("3.9", "CA certificate", "tlscacert", ownedBy(ROOT)),
             tlsFileControl("3.10", "CA certificate", "tlscacert", modeAtMost(0444)),
@@ -45,13 +48,17 @@ final class FileControls {
 
     private static Rule ownedBy(String owner) {
         return new Rule(
-                "is owned by " + owner, permissions -> ControlResult.of(permissions.owner().equals(owner), "the owner is " + permissions.owner()));
+                "is owned by " + owner,
+                permissions ->
+                        ControlResult.of(permissions.owner().equals(owner), "the owner is " + permissions.owner()));
     }
 
     private static Rule modeAtMost(int maxMode) {
         return new Rule(
                 "has mode " + Integer.toOctalString(maxMode) + " or stricter",
-                permissions -> ControlResult.of(isWithinMode(permissions, maxMode), "the mode is " + Integer.toOctalString(permissions.mode())));
+                permissions -> ControlResult.of(
+                        isWithinMode(permissions, maxMode),
+                        "the mode is " + Integer.toOctalString(permissions.mode())));
     }
 
     private static boolean isWithinMode(FilePermissions permissions, int maxMode) {
@@ -70,7 +77,9 @@ final class FileControls {
         return CisControl.of(
                 number,
                 name + " " + rule.description(),
-                facts -> facts.permissions(name).map(rule.evaluator()).orElse(ControlResult.notApplicable("the file does not exist")));
+                facts -> facts.permissions(name)
+                        .map(rule.evaluator())
+                        .orElse(ControlResult.notApplicable("the file does not exist")));
     }
 
     private static CisControl tlsFileControl(String number, String fileDescription, String key, Rule rule) {
@@ -84,15 +93,22 @@ final class FileControls {
                         .orElse(ControlResult.notApplicable("not configured")));
     }
 
-    private static CisControl registryCertsControl(String number, String description, Predicate<FilePermissions> complies) {
+    private static CisControl registryCertsControl(
+            String number, String description, Predicate<FilePermissions> complies) {
         return CisControl.of(number, "Registry certificates " + description, facts -> {
             List<String> violators = facts.files().entrySet().stream()
-                    .filter(file -> file.getKey().startsWith(REGISTRY_CERTS_DIRECTORY) && !complies.test(file.getValue()))
+                    .filter(file ->
+                            file.getKey().startsWith(REGISTRY_CERTS_DIRECTORY) && !complies.test(file.getValue()))
                     .map(Map.Entry::getKey)
                     .toList();
-            boolean hasCertificates = facts.files().keySet().stream().anyMatch(path -> path.startsWith(REGISTRY_CERTS_DIRECTORY));
+            boolean hasCertificates =
+                    facts.files().keySet().stream().anyMatch(path -> path.startsWith(REGISTRY_CERTS_DIRECTORY));
             return hasCertificates
-                    ? ControlResult.of(violators.isEmpty(), violators.isEmpty() ? "all certificates comply" : "not compliant: " + AbbreviatedList.format(violators))
+                    ? ControlResult.of(
+                            violators.isEmpty(),
+                            violators.isEmpty()
+                                    ? "all certificates comply"
+                                    : "not compliant: " + AbbreviatedList.format(violators))
                     : ControlResult.notApplicable("no registry certificates are installed");
         });
     }

@@ -24,7 +24,8 @@ public record HostAudit(List<Entry> entries) {
     public static HostAudit of(AuditFacts facts, Entries engine) {
         Entries desiredSettings = Hardening.daemonSettings(engine);
         return new HostAudit(CisBenchmark.CONTROLS.stream()
-                .map(control -> new Entry(control, withTopologyHint(control, control.evaluator().apply(facts), facts, desiredSettings)))
+                .map(control -> new Entry(
+                        control, withTopologyHint(control, control.evaluator().apply(facts), facts, desiredSettings)))
                 .toList());
     }
 
@@ -39,7 +40,8 @@ public record HostAudit(List<Entry> entries) {
      * Adds a hint to a failed control whose setting is in the topology: either the topology sets the failing value, or
      * it sets another value that has not been applied yet.
      */
-    private static ControlResult withTopologyHint(CisControl control, ControlResult result, AuditFacts facts, Entries desiredSettings) {
+    private static ControlResult withTopologyHint(
+            CisControl control, ControlResult result, AuditFacts facts, Entries desiredSettings) {
         Value desired = Values.revealed(desiredSettings.get(control.setting()));
         if (result.status() != ControlStatus.FAIL || desired instanceof Value.Nothing) {
             return result;
@@ -49,7 +51,9 @@ public record HostAudit(List<Entry> entries) {
         }
         // The desired value may fail the control too, so report it without calling it a fix.
         boolean secret = desiredSettings.get(control.setting()) instanceof Value.Secret;
-        String displayValue = secret ? "another value" : Values.textOf(desiredSettings, control.setting()).orElse("another value");
+        String displayValue = secret
+                ? "another value"
+                : Values.textOf(desiredSettings, control.setting()).orElse("another value");
         return result.withDetail("the topology specifies " + displayValue + ", which `skep apply` will set");
     }
 }

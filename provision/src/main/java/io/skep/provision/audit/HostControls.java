@@ -26,8 +26,14 @@ final class HostControls {
             auditdControl("1.1.16", "containerd-shim-runc-v1"),
             auditdControl("1.1.17", "containerd-shim-runc-v2"),
             auditdControl("1.1.18", "runc"),
-            CisControl.manual("1.2.1", "The host's operating system is hardened", "use the benchmark for the host's operating system"),
-            CisControl.manual("1.2.2", "The engine is up to date", "run `skep plan` to compare the desired and running versions"));
+            CisControl.manual(
+                    "1.2.1",
+                    "The host's operating system is hardened",
+                    "use the benchmark for the host's operating system"),
+            CisControl.manual(
+                    "1.2.2",
+                    "The engine is up to date",
+                    "run `skep plan` to compare the desired and running versions"));
 
     private static final Pattern WATCHED_PATH = Pattern.compile("(?:-w +|path=|dir=)(\\S+)");
     private static final Pattern EXCLUSION_RULE = Pattern.compile("^-[aA] +\\S*never");
@@ -39,13 +45,18 @@ final class HostControls {
         return root.isEmpty()
                 ? ControlResult.notApplicable("the data root does not exist")
                 : ControlResult.of(
-                        facts.separateDataRoot(), root.get() + (facts.separateDataRoot() ? " is a separate file system" : " is not a separate file system"));
+                        facts.separateDataRoot(),
+                        root.get()
+                                + (facts.separateDataRoot()
+                                        ? " is a separate file system"
+                                        : " is not a separate file system"));
     }
 
     private static ControlResult checkDockerGroup(AuditFacts facts) {
         return facts.dockerGroupMembers().isEmpty()
                 ? ControlResult.pass("the group has no members")
-                : ControlResult.manual("these members have root-equivalent access: " + AbbreviatedList.format(facts.dockerGroupMembers()));
+                : ControlResult.manual("these members have root-equivalent access: "
+                        + AbbreviatedList.format(facts.dockerGroupMembers()));
     }
 
     private static CisControl auditdControl(String number, String name) {

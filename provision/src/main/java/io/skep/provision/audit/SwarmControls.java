@@ -24,14 +24,19 @@ final class SwarmControls {
                                 !Values.entriesOf(network, "options").entries().containsKey("encrypted"))
                         .map(ContainerInspection::name)
                         .toList();
-                return ControlResult.of(unencrypted.isEmpty(), unencrypted.isEmpty() ? "all overlay networks are encrypted" : "not encrypted: " + AbbreviatedList.format(unencrypted));
+                return ControlResult.of(
+                        unencrypted.isEmpty(),
+                        unencrypted.isEmpty()
+                                ? "all overlay networks are encrypted"
+                                : "not encrypted: " + AbbreviatedList.format(unencrypted));
             }),
             forManager(
                     "7.4",
                     "Sensitive data is stored in swarm secrets",
                     _ -> ControlResult.manual("skep cannot determine which data is sensitive")),
             forManager("7.5", "Autolock is enabled for managers", facts -> {
-                boolean autolock = Values.boolOf(Values.entriesOf(swarmSpec(facts), "EncryptionConfig"), "AutoLockManagers")
+                boolean autolock = Values.boolOf(
+                                Values.entriesOf(swarmSpec(facts), "EncryptionConfig"), "AutoLockManagers")
                         .orElse(false);
                 return ControlResult.of(autolock, "autolock is " + (autolock ? "on" : "off"));
             }),
@@ -42,7 +47,8 @@ final class SwarmControls {
             forManager("7.7", "Node certificates are rotated often enough", facts -> {
                 long validityNanos = Values.longOf(Values.entriesOf(swarmSpec(facts), "CAConfig"), "NodeCertExpiry")
                         .orElse(0L);
-                return ControlResult.manual("certificates are valid for " + Duration.ofNanos(validityNanos).toHours() + " hours; change this with swarm { cert_expiry }");
+                return ControlResult.manual("certificates are valid for "
+                        + Duration.ofNanos(validityNanos).toHours() + " hours; change this with swarm { cert_expiry }");
             }),
             forManager(
                     "7.8",
@@ -51,7 +57,8 @@ final class SwarmControls {
             forManager(
                     "7.9",
                     "Management traffic is separated from container traffic",
-                    _ -> ControlResult.manual("data_path_addr in a host's swarm block sets the address for container traffic")));
+                    _ -> ControlResult.manual(
+                            "data_path_addr in a host's swarm block sets the address for container traffic")));
 
     private SwarmControls() {}
 
@@ -64,8 +71,11 @@ final class SwarmControls {
                 return ControlResult.notApplicable("checked on managers only");
             }
             // Without a leader, a manager reports zero managers and placeholder settings.
-            boolean hasSwarmError = !Values.textOf(facts.info(), "trouble").orElse("").isEmpty();
-            return hasSwarmError ? ControlResult.manual("this manager cannot query the swarm right now") : evaluator.apply(facts);
+            boolean hasSwarmError =
+                    !Values.textOf(facts.info(), "trouble").orElse("").isEmpty();
+            return hasSwarmError
+                    ? ControlResult.manual("this manager cannot query the swarm right now")
+                    : evaluator.apply(facts);
         });
     }
 
@@ -86,7 +96,10 @@ final class SwarmControls {
         }
         boolean onAllAddresses = facts.managerListeners().stream().anyMatch(WILDCARD_LISTENERS::contains);
         return ControlResult.of(
-                !onAllAddresses, onAllAddresses ? "listening on all addresses; set listen_addr in the host's swarm block" : "listening on a specific address");
+                !onAllAddresses,
+                onAllAddresses
+                        ? "listening on all addresses; set listen_addr in the host's swarm block"
+                        : "listening on a specific address");
     }
 
     private static Entries swarmSpec(AuditFacts facts) {

@@ -35,7 +35,9 @@ public enum Architecture {
 
     /** Returns the architecture with the given Docker name, or empty if it is unknown. */
     public static Optional<Architecture> of(String dockerName) {
-        return Arrays.stream(values()).filter(architecture -> architecture.dockerName().equals(dockerName)).findFirst();
+        return Arrays.stream(values())
+                .filter(architecture -> architecture.dockerName().equals(dockerName))
+                .findFirst();
     }
 
     /** Returns the architecture for a kernel machine name such as {@code x86_64} or {@code armv7l}. */
@@ -47,12 +49,18 @@ public enum Architecture {
 
     /** Returns the architecture of an ELF binary, given its first {@link #ELF_HEADER_BYTES} bytes. */
     static Optional<Architecture> ofElfHeader(byte[] header) {
-        if (header.length < ELF_HEADER_BYTES || header[0] != 0x7f || header[1] != 'E' || header[2] != 'L' || header[3] != 'F') {
+        if (header.length < ELF_HEADER_BYTES
+                || header[0] != 0x7f
+                || header[1] != 'E'
+                || header[2] != 'L'
+                || header[3] != 'F') {
             return Optional.empty();
         }
         int elfMachine = header[5] == BIG_ENDIAN
                 ? (header[18] & 0xff) << 8 | (header[19] & 0xff)
                 : (header[19] & 0xff) << 8 | (header[18] & 0xff);
-        return Arrays.stream(values()).filter(architecture -> architecture.elfMachine == elfMachine).findFirst();
+        return Arrays.stream(values())
+                .filter(architecture -> architecture.elfMachine == elfMachine)
+                .findFirst();
     }
 }

@@ -43,7 +43,8 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
             throw new UserError("Cannot create the bundle: directory " + parentDirectory() + " does not exist.");
         }
         // Stage the parts next to the bundle, because the temporary directory may not have enough space.
-        try (StagingDirectory staging = StagingDirectory.recreate(parentDirectory().resolve(file.getFileName() + ".parts"));
+        try (StagingDirectory staging =
+                        StagingDirectory.recreate(parentDirectory().resolve(file.getFileName() + ".parts"));
                 BundleWriter writer = new BundleWriter(file)) {
             Architecture architecture = switch (engine) {
                 case Engine.None _ -> new LocalImages(programs).architecture();
@@ -70,8 +71,8 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
         }
     }
 
-    private static Architecture addPackages(BundleWriter writer, LocalPrograms programs, Path directory, StagingDirectory staging)
-            throws IOException {
+    private static Architecture addPackages(
+            BundleWriter writer, LocalPrograms programs, Path directory, StagingDirectory staging) throws IOException {
         PackageDirectory packages = PackageDirectory.scan(directory);
         Path tar = staging.path().resolve("packages.tar");
         packages.writeTar(tar);

@@ -36,19 +36,25 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
 
     /** Returns the engine part in whichever form it is packaged, or empty if the bundle contains only images. */
     public Optional<BundlePart> engine() {
-        return parts.stream().filter(part -> part.kind() != BundlePart.Kind.IMAGE).findFirst();
+        return parts.stream()
+                .filter(part -> part.kind() != BundlePart.Kind.IMAGE)
+                .findFirst();
     }
 
     /** Returns the image parts. */
     public List<BundlePart> images() {
-        return parts.stream().filter(part -> part.kind() == BundlePart.Kind.IMAGE).toList();
+        return parts.stream()
+                .filter(part -> part.kind() == BundlePart.Kind.IMAGE)
+                .toList();
     }
 
     byte[] toJson() {
-        ObjectNode document = JSON.createObjectNode().put("format", FORMAT).put("architecture", architecture.dockerName());
+        ObjectNode document =
+                JSON.createObjectNode().put("format", FORMAT).put("architecture", architecture.dockerName());
         ArrayNode partNodes = document.putArray("parts");
         for (BundlePart part : parts) {
-            ArrayNode images = partNodes.addObject()
+            ArrayNode images = partNodes
+                    .addObject()
                     .put("kind", part.kind().key())
                     .put("name", part.name())
                     .put("path", part.path())

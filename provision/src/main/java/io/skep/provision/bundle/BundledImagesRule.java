@@ -46,7 +46,8 @@ public final class BundledImagesRule implements OrderRule {
                             .allMatch(reference -> LocalFile.partName(reference).isPresent())) {
                 return List.of(); // this engine's images are unknown
             }
-            preloaded.forEach(reference -> LocalFile.partName(reference).map(ImageTag::normalize).ifPresent(bundled::add));
+            preloaded.forEach(reference ->
+                    LocalFile.partName(reference).map(ImageTag::normalize).ifPresent(bundled::add));
         }
         List<Diagnostic> warnings = new ArrayList<>();
         for (String kind : RequiredImages.KINDS.stream().sorted().toList()) {
@@ -63,10 +64,12 @@ public final class BundledImagesRule implements OrderRule {
     }
 
     private static Diagnostic warning(PlanContext planContext, Address address, String image) {
-        String location = planContext.location(address).map(text -> " (" + text + ")").orElse("");
+        String location =
+                planContext.location(address).map(text -> " (" + text + ")").orElse("");
         return Diagnostic.error(
                         "Image not in the bundle",
-                        address + location + " uses image " + image + ", which is not in any engine's bundle. It will run only on nodes that can pull the image from a registry.")
+                        address + location + " uses image " + image
+                                + ", which is not in any engine's bundle. It will run only on nodes that can pull the image from a registry.")
                 .withHint("Run `skep bundle` on a machine with network access to recreate the bundle.")
                 .asWarning();
     }

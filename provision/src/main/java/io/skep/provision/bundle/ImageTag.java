@@ -10,7 +10,8 @@ final class ImageTag {
      * redis:latest}.
      */
     static String normalize(String reference) {
-        String name = reference.replaceFirst("@.*", "")
+        String name = reference
+                .replaceFirst("@.*", "")
                 .replaceFirst("^(index\\.)?docker\\.io/", "")
                 .replaceFirst("^library/", "");
         return name.indexOf(':', name.lastIndexOf('/') + 1) < 0 ? name + ":latest" : name;

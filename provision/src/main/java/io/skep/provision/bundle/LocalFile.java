@@ -29,7 +29,9 @@ public record LocalFile(Path path, String displayName, Optional<BundleEntry> bun
     /** Returns the name of the referenced bundle part, or empty for a standalone file. */
     public static Optional<String> partName(String reference) {
         int separatorIndex = reference.indexOf(SEPARATOR);
-        return separatorIndex < 0 ? Optional.empty() : Optional.of(reference.substring(separatorIndex + SEPARATOR.length()));
+        return separatorIndex < 0
+                ? Optional.empty()
+                : Optional.of(reference.substring(separatorIndex + SEPARATOR.length()));
     }
 
     /** Returns whether the referenced file, or the bundle that contains it, exists. */
@@ -79,7 +81,9 @@ public record LocalFile(Path path, String displayName, Optional<BundleEntry> bun
      * avoids reading a large archive.
      */
     public ImageArchive images() throws IOException {
-        return bundleEntry.isPresent() ? new ImageArchive(bundleEntry.get().part().images()) : ImageArchive.read(path);
+        return bundleEntry.isPresent()
+                ? new ImageArchive(bundleEntry.get().part().images())
+                : ImageArchive.read(path);
     }
 
     /** Verifies the enclosing bundle, if there is one. No part of a bundle is used if any part is corrupt. */

@@ -43,7 +43,8 @@ public record LocalPrograms(CommandRunner runner, Consumer<String> progress) {
     String runOrThrow(List<String> args) throws InterruptedException {
         CommandResult result = run(args);
         if (!result.isSuccess()) {
-            throw new UserError("\"" + String.join(" ", args) + "\" exited with status " + result.exitCode() + ": " + result.stderr().strip());
+            throw new UserError("\"" + String.join(" ", args) + "\" exited with status " + result.exitCode() + ": "
+                    + result.stderr().strip());
         }
         return result.stdout().strip();
     }

@@ -52,7 +52,9 @@ record PackageDirectory(List<Path> files, String engine, Architecture architectu
         if (engines.isEmpty()) {
             throw new IOException(directory + " contains no docker.io_*.deb or docker-ce_*.deb package");
         } else if (engines.size() > 1) {
-            throw new IOException(directory + " contains more than one engine package: " + engines.stream().map(match -> match.group()).collect(Collectors.joining(" and ")) + "; keep only the one to install");
+            throw new IOException(directory + " contains more than one engine package: "
+                    + engines.stream().map(match -> match.group()).collect(Collectors.joining(" and "))
+                    + "; keep only the one to install");
         }
         Matcher engine = engines.getFirst();
         return new PackageDirectory(

@@ -67,8 +67,8 @@ public record LocalFileTree(Path directory) implements FileTree {
             return Optional.empty();
         }
         String name = String.valueOf(file.getFileName());
-        return Optional.of(
-                new Entry(name, isDirectory, isDirectory ? 0 : Files.size(file), toMode(Files.getPosixFilePermissions(file))));
+        return Optional.of(new Entry(
+                name, isDirectory, isDirectory ? 0 : Files.size(file), toMode(Files.getPosixFilePermissions(file))));
     }
 
     private static int toMode(Set<PosixFilePermission> permissions) {

@@ -22,11 +22,13 @@ public final class CertificateChecks {
      * @param host the host's display name
      * @return a finding, or empty if the certificate is valid, the engine does not exist yet or TLS is not configured
      */
-    public static Optional<Finding> check(ReadContext context, Resource engine, String host) throws InterruptedException {
+    public static Optional<Finding> check(ReadContext context, Resource engine, String host)
+            throws InterruptedException {
         if (!(engine.spec().get("tls") instanceof Entries)) {
             return Optional.empty();
         }
-        RefreshTarget target = new RefreshTarget(engine.address(), Optional.of(engine.spec()), Optional.empty(), Entries.NONE);
+        RefreshTarget target =
+                new RefreshTarget(engine.address(), Optional.of(engine.spec()), Optional.empty(), Entries.NONE);
         return new EngineType().read(context, target) instanceof Observed.Present(Entries values, Entries _)
                 ? Values.textOf(Values.entriesOf(values, "tls"), "certificate")
                         .filter(status -> !status.equals(ServerCertificate.VALID))
@@ -40,7 +42,10 @@ public final class CertificateChecks {
                 !expiresSoon,
                 "certificate",
                 host,
-                "the engine's certificate " + (expiresSoon || status.startsWith("expired") || status.startsWith("trusts") ? status : "is " + status),
+                "the engine's certificate "
+                        + (expiresSoon || status.startsWith("expired") || status.startsWith("trusts")
+                                ? status
+                                : "is " + status),
                 "Run `skep plan` and `skep apply` to fix it");
     }
 }

@@ -32,7 +32,8 @@ import java.util.function.Supplier;
  * @param name the host's display name
  * @param installProblems the reasons why an engine cannot be installed; empty if it can be, or if none will be installed
  */
-record CheckedHost(String name, ReadOnlyConnection connection, HostInspection inspection, List<Finding> installProblems) {
+record CheckedHost(
+        String name, ReadOnlyConnection connection, HostInspection inspection, List<Finding> installProblems) {
 
     private static final int TIMEOUT_SECONDS = 60;
 
@@ -43,11 +44,16 @@ record CheckedHost(String name, ReadOnlyConnection connection, HostInspection in
      * @param firstInstall the hosts that get an engine for the first time
      */
     static SortedMap<Address, CheckedHost> inspectAll(
-            ReadContext context, SortedSet<Address> hosts, SortedSet<Address> firstInstall, HostRequirements requirements, Supplier<Instant> clock)
+            ReadContext context,
+            SortedSet<Address> hosts,
+            SortedSet<Address> firstInstall,
+            HostRequirements requirements,
+            Supplier<Instant> clock)
             throws InterruptedException {
         List<Address> addresses = List.copyOf(hosts);
         List<Callable<CheckedHost>> tasks = new ArrayList<>();
-        addresses.forEach(host -> tasks.add(() -> inspect(context, host, firstInstall.contains(host), requirements, clock)));
+        addresses.forEach(
+                host -> tasks.add(() -> inspect(context, host, firstInstall.contains(host), requirements, clock)));
         TreeMap<Address, CheckedHost> results = new TreeMap<>();
         ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
@@ -74,13 +80,19 @@ record CheckedHost(String name, ReadOnlyConnection connection, HostInspection in
         }
     }
 
-    private static CheckedHost inspect(ReadContext context, Address host, boolean firstInstall, HostRequirements requirements, Supplier<Instant> clock)
+    private static CheckedHost inspect(
+            ReadContext context,
+            Address host,
+            boolean firstInstall,
+            HostRequirements requirements,
+            Supplier<Instant> clock)
             throws RemoteException, InterruptedException {
         String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
         ReadOnlyConnection connection = context.connectReadOnly(host);
         HostInspection inspection = HostInspector.inspect(connection, requirements.dataRoot(host), clock);
         Entries engine = requirements.spec(host.as("engine")).orElse(Entries.NONE);
-        return new CheckedHost(name, connection, inspection, firstInstall ? findInstallProblems(name, connection, engine) : List.of());
+        return new CheckedHost(
+                name, connection, inspection, firstInstall ? findInstallProblems(name, connection, engine) : List.of());
     }
 
     private static List<Finding> findInstallProblems(String name, ReadOnlyConnection host, Entries engine)
@@ -101,7 +113,8 @@ record CheckedHost(String name, ReadOnlyConnection connection, HostInspection in
                         true,
                         "dns",
                         name,
-                        "cannot resolve any package server: " + String.join(", ", unresolved.stdout().strip().split("\\s+", -1)),
+                        "cannot resolve any package server: "
+                                + String.join(", ", unresolved.stdout().strip().split("\\s+", -1)),
                         "Fix /etc/resolv.conf, or configure a proxy in /etc/apt/apt.conf.d"))
                 : List.of();
     }

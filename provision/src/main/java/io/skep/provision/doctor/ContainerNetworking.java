@@ -44,7 +44,8 @@ public final class ContainerNetworking {
     private ContainerNetworking() {}
 
     /** Returns an error if container networking is broken on the host, or empty if it works or no engine is running. */
-    public static Optional<Finding> check(String name, ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    public static Optional<Finding> check(String name, ReadOnlyConnection host)
+            throws RemoteException, InterruptedException {
         CommandResult result = host.look(COMMAND);
         if (!result.isSuccess()) {
             throw new RemoteException(
@@ -59,7 +60,8 @@ public final class ContainerNetworking {
                         "networking",
                         name,
                         "container networking is broken: "
-                                + String.join("; ", result.stdout().strip().lines().toList()),
+                                + String.join(
+                                        "; ", result.stdout().strip().lines().toList()),
                         REMEDY.replace("HOST", name)));
     }
 }

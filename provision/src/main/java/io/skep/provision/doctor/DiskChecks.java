@@ -40,7 +40,8 @@ final class DiskChecks {
         if (NETWORK_FILE_SYSTEMS.contains(type)) {
             findings.add(unsupportedFileSystem(host, type, "Set data_root to a directory on a local disk"));
         } else if (type.equals("xfs ftype=0")) {
-            findings.add(unsupportedFileSystem(host, type, "Reformat it with `mkfs.xfs -n ftype=1`, or set data_root to another file system"));
+            findings.add(unsupportedFileSystem(
+                    host, type, "Reformat it with `mkfs.xfs -n ftype=1`, or set data_root to another file system"));
         }
         return findings;
     }
@@ -58,12 +59,13 @@ final class DiskChecks {
         }
         EngineDisk disk = inspection.disk();
         if (disk.totalInodes() > 0 && disk.freeInodes() >= 0 && disk.freeInodes() < LOW_FREE_INODES) {
-            findings.add(new Finding(
-                    false,
-                    "disk",
-                    host,
-                    "only " + disk.freeInodes() + " inodes are free in the engine's data root",
-                    "Every file in an image uses an inode. Use a file system that allocates inodes dynamically, such as XFS"));
+            findings.add(
+                    new Finding(
+                            false,
+                            "disk",
+                            host,
+                            "only " + disk.freeInodes() + " inodes are free in the engine's data root",
+                            "Every file in an image uses an inode. Use a file system that allocates inodes dynamically, such as XFS"));
         }
         return findings;
     }

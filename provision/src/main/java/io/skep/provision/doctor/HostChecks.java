@@ -23,8 +23,8 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
 
     private static final Duration ERROR_SKEW = Duration.ofMinutes(30);
     private static final Duration WARNING_SKEW = Duration.ofSeconds(5);
-    private static final String CLOCK_REMEDY =
-            "Swarm certificates would appear expired or not yet valid. Set the clock" + " and keep it synchronized with NTP (`timedatectl set-ntp true`)";
+    private static final String CLOCK_REMEDY = "Swarm certificates would appear expired or not yet valid. Set the clock"
+            + " and keep it synchronized with NTP (`timedatectl set-ntp true`)";
 
     /**
      * Creates the checks for a topology.
@@ -52,31 +52,37 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
     public List<Finding> of(String host, HostInspection inspection) {
         List<Finding> findings = new ArrayList<>(errors(host, inspection));
         findings.addAll(DiskChecks.warnings(host, inspection));
-        if (inspection.clockSkew().abs().compareTo(WARNING_SKEW) > 0 && inspection.clockSkew().abs().compareTo(ERROR_SKEW) <= 0) {
+        if (inspection.clockSkew().abs().compareTo(WARNING_SKEW) > 0
+                && inspection.clockSkew().abs().compareTo(ERROR_SKEW) <= 0) {
             findings.add(skewFinding(false, host, inspection));
         }
         if (usesDefaultPool) {
-            findOverlap(inspection, List.of(DEFAULT_POOL)).ifPresent(message -> findings.add(poolFinding(false, host, message)));
+            findOverlap(inspection, List.of(DEFAULT_POOL))
+                    .ifPresent(message -> findings.add(poolFinding(false, host, message)));
         }
         if (inspection.swarmState().equals("error")
                 || inspection.swarmState().equals("locked")
                 || !inspection.swarmError().isBlank()) {
-            findings.add(new Finding(
-                    true,
-                    "swarm",
-                    host,
-                    "the engine reports this swarm status: " + (inspection.swarmState() + " " + inspection.swarmError()).strip(),
-                    inspection.swarmState().equals("locked")
-                            ? "Run `docker swarm unlock`, or set autolock = true so that `skep apply` unlocks it"
-                            : "If the host is a node of the topology, `skep apply` makes it leave and rejoin the swarm"));
+            findings.add(
+                    new Finding(
+                            true,
+                            "swarm",
+                            host,
+                            "the engine reports this swarm status: "
+                                    + (inspection.swarmState() + " " + inspection.swarmError()).strip(),
+                            inspection.swarmState().equals("locked")
+                                    ? "Run `docker swarm unlock`, or set autolock = true so that `skep apply` unlocks it"
+                                    : "If the host is a node of the topology, `skep apply` makes it leave and rejoin the swarm"));
         }
         if (!inspection.missingModules().isEmpty()) {
             findings.add(new Finding(
                     false,
                     "kernel",
                     host,
-                    "the kernel (" + inspection.kernel() + ") is missing " + String.join(", ", inspection.missingModules()),
-                    "Overlay networks require vxlan. Virtual IPs and the routing mesh require ip_vs. Install the" + " modules for this kernel, or use endpoint_mode = \"dnsrr\" and mode = \"host\""));
+                    "the kernel (" + inspection.kernel() + ") is missing "
+                            + String.join(", ", inspection.missingModules()),
+                    "Overlay networks require vxlan. Virtual IPs and the routing mesh require ip_vs. Install the"
+                            + " modules for this kernel, or use endpoint_mode = \"dnsrr\" and mode = \"host\""));
         }
         if (!inspection.resolvesRegistry()) {
             findings.add(new Finding(
@@ -116,20 +122,23 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                     "mtu",
                     "",
                     "the hosts' interfaces have different MTUs: " + mtus,
-                    "Large packets between the hosts are dropped. Set mtu = " + (mtus.first() - 50) + " on overlay networks, or use the same MTU on all hosts"));
+                    "Large packets between the hosts are dropped. Set mtu = " + (mtus.first() - 50)
+                            + " on overlay networks, or use the same MTU on all hosts"));
         }
         return findings;
     }
 
     /** Returns an error if the clocks of two hosts that will share a swarm differ too much. */
-    static Optional<Finding> compareClocks(String host, HostInspection inspection, String otherHost, HostInspection otherInspection) {
+    static Optional<Finding> compareClocks(
+            String host, HostInspection inspection, String otherHost, HostInspection otherInspection) {
         Duration difference = inspection.clockSkew().minus(otherInspection.clockSkew());
         return difference.abs().compareTo(ERROR_SKEW) > 0
                 ? Optional.of(new Finding(
                         true,
                         "clock",
                         host,
-                        "the clock is " + difference.abs().toSeconds() + " s " + (difference.isNegative() ? "behind" : "ahead of") + " the clock of " + otherHost,
+                        "the clock is " + difference.abs().toSeconds() + " s "
+                                + (difference.isNegative() ? "behind" : "ahead of") + " the clock of " + otherHost,
                         CLOCK_REMEDY))
                 : Optional.empty();
     }
@@ -140,7 +149,8 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                 fatal,
                 "clock",
                 host,
-                "the clock is " + seconds + " s " + (inspection.clockSkew().isNegative() ? "behind" : "ahead of") + " this machine's",
+                "the clock is " + seconds + " s " + (inspection.clockSkew().isNegative() ? "behind" : "ahead of")
+                        + " this machine's",
                 CLOCK_REMEDY);
     }
 
@@ -159,8 +169,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                 Optional<Cidr> network = Cidr.parse(route).filter(block -> !block.isIpv6());
                 if (network.isPresent()
                         && Cidr.parse(pool).filter(network.get()::overlaps).isPresent()) {
-                    return Optional.of(
-                            "the route to " + route + " overlaps " + pool + ", which overlay networks use");
+                    return Optional.of("the route to " + route + " overlaps " + pool + ", which overlay networks use");
                 }
             }
         }

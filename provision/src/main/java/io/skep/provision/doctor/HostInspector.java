@@ -83,7 +83,8 @@ public final class HostInspector {
      *
      * @param now the local clock
      */
-    public static HostInspection inspect(ReadOnlyConnection host, Supplier<Instant> now) throws RemoteException, InterruptedException {
+    public static HostInspection inspect(ReadOnlyConnection host, Supplier<Instant> now)
+            throws RemoteException, InterruptedException {
         return inspect(host, "", now);
     }
 

@@ -53,8 +53,8 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
         contacted.addAll(engines.hosts());
         contacted.forEach(host -> listener.onEvent(new Event.RefreshStarted(host)));
         try {
-            List<Finding> findings =
-                    new ArrayList<>(hosts.hostsToCheck().isEmpty() ? List.of() : checkHosts(plan, context, hosts, inspected));
+            List<Finding> findings = new ArrayList<>(
+                    hosts.hostsToCheck().isEmpty() ? List.of() : checkHosts(plan, context, hosts, inspected));
             // Skip the downloads if the plan will be rejected anyway.
             boolean checksEngines = findings.stream().noneMatch(Finding::fatal);
             if (checksEngines) {
@@ -71,7 +71,8 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
             throws InterruptedException {
         reporter.progress("Running preflight checks on " + formatHosts(hosts.hostsToCheck()));
         HostRequirements requirements = new HostRequirements(plan.desired());
-        SortedMap<Address, CheckedHost> checkedHosts = CheckedHost.inspectAll(context, inspected, hosts.firstInstall(), requirements, now);
+        SortedMap<Address, CheckedHost> checkedHosts =
+                CheckedHost.inspectAll(context, inspected, hosts.firstInstall(), requirements, now);
         PreflightChecks checks = new PreflightChecks(requirements, hosts, checkedHosts);
         List<Finding> findings = new ArrayList<>(checks.checkEachHost());
         findings.addAll(checks.checkAcrossHosts());
@@ -90,14 +91,18 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
      */
     private void reportAndEnforce(List<Finding> findings, SortedSet<Address> prepared) {
         List<Finding> errors = findings.stream().filter(Finding::fatal).toList();
-        List<Finding> sorted =
-                new ArrayList<>(findings.stream().filter(finding -> !finding.fatal()).toList());
+        List<Finding> sorted = new ArrayList<>(
+                findings.stream().filter(finding -> !finding.fatal()).toList());
         sorted.addAll(errors);
         if (!sorted.isEmpty()) {
             reporter.report(sorted);
         }
         if (!errors.isEmpty()) {
-            throw new PreflightFailure("Preflight checks failed with " + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. " + describeSideEffects(prepared) + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts." + " To continue anyway, add -skip-preflight.");
+            throw new PreflightFailure("Preflight checks failed with "
+                    + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. "
+                    + describeSideEffects(prepared)
+                    + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts."
+                    + " To continue anyway, add -skip-preflight.");
         }
     }
 
@@ -112,6 +117,7 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
         List<String> names = hosts.stream().map(Address::label).toList();
         return names.size() <= MAX_LISTED_HOSTS
                 ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MAX_LISTED_HOSTS)) + " and " + (names.size() - MAX_LISTED_HOSTS) + " more";
+                : String.join(", ", names.subList(0, MAX_LISTED_HOSTS)) + " and " + (names.size() - MAX_LISTED_HOSTS)
+                        + " more";
     }
 }

@@ -21,7 +21,8 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     /** Returns the ports that must be open between nodes. */
     public List<SwarmPort> ports() {
-        int dataPathPort = swarmSpec().flatMap(spec -> Values.longOf(spec, "data_path_port"))
+        int dataPathPort = swarmSpec()
+                .flatMap(spec -> Values.longOf(spec, "data_path_port"))
                 .orElse((long) DEFAULT_DATA_PATH_PORT)
                 .intValue();
         return List.of(
@@ -39,7 +40,8 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         boolean hasListenAddress = isSetOnAnyNode("listen_addr");
         boolean hasDataPathAddress = isSetOnAnyNode("data_path_addr");
         return ports().stream()
-                .filter(port -> !(hasListenAddress && port.managersOnly()) && !(hasDataPathAddress && isDataPathPort(port)))
+                .filter(port ->
+                        !(hasListenAddress && port.managersOnly()) && !(hasDataPathAddress && isDataPathPort(port)))
                 .toList();
     }
 
@@ -55,8 +57,9 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     /** Returns the host checks for the topology's address pools and overlay subnets. */
     public HostChecks checks() {
-        List<String> pools =
-                swarmSpec().map(spec -> Values.textsOf(spec, "default_addr_pool")).orElse(List.of());
+        List<String> pools = swarmSpec()
+                .map(spec -> Values.textsOf(spec, "default_addr_pool"))
+                .orElse(List.of());
         List<String> subnets = new ArrayList<>();
         resources.forEach((address, resource) -> {
             boolean overlay = Values.textOf(resource.spec(), "driver")

@@ -34,7 +34,11 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
 
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
-    static JoinProbe of(HostRequirements requirements, ReadContext context, AffectedHosts hosts, SortedMap<Address, CheckedHost> checkedHosts) {
+    static JoinProbe of(
+            HostRequirements requirements,
+            ReadContext context,
+            AffectedHosts hosts,
+            SortedMap<Address, CheckedHost> checkedHosts) {
         List<ProbeEndpoint> endpoints = new ArrayList<>();
         Set<String> joining = new HashSet<>();
         checkedHosts.forEach((host, checked) -> {
@@ -46,8 +50,8 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 joining.add(checked.name());
             }
         });
-        endpoints.sort(
-                Comparator.comparing((ProbeEndpoint endpoint) -> !endpoint.manager()).thenComparing(endpoint -> !joining.contains(endpoint.name())));
+        endpoints.sort(Comparator.comparing((ProbeEndpoint endpoint) -> !endpoint.manager())
+                .thenComparing(endpoint -> !joining.contains(endpoint.name())));
         return new JoinProbe(
                 endpoints.subList(0, Math.min(MAX_HOSTS, endpoints.size())),
                 joining,
@@ -55,16 +59,30 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 hosts.joining().size() + hosts.members().size());
     }
 
-    private static Optional<ProbeEndpoint> endpointFor(HostRequirements requirements, ReadContext context, Address host, CheckedHost checked, boolean joins) {
-        ProbeEndpoint defaultEndpoint = ProbeEndpoint.of(checked.name(), checked.connection(), checked.inspection(), context.outputs(host), requirements.isManager(host));
+    private static Optional<ProbeEndpoint> endpointFor(
+            HostRequirements requirements, ReadContext context, Address host, CheckedHost checked, boolean joins) {
+        ProbeEndpoint defaultEndpoint = ProbeEndpoint.of(
+                checked.name(),
+                checked.connection(),
+                checked.inspection(),
+                context.outputs(host),
+                requirements.isManager(host));
         Entries node = requirements.spec(host.as("node")).orElse(Entries.NONE);
         boolean hasAdvertiseAddress = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
         // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
-        String defaultAddress = joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
-        String address = hasAdvertiseAddress ? Values.textOf(node, "advertise_addr").orElse("") : defaultAddress;
-        boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty() || defaultEndpoint.localAddresses().contains(address);
+        String defaultAddress =
+                joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
+        String address =
+                hasAdvertiseAddress ? Values.textOf(node, "advertise_addr").orElse("") : defaultAddress;
+        boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty()
+                || defaultEndpoint.localAddresses().contains(address);
         return isLocalAddress && IPV4.matcher(address).matches()
-                ? Optional.of(new ProbeEndpoint(defaultEndpoint.name(), defaultEndpoint.connection(), address, defaultEndpoint.localAddresses(), defaultEndpoint.manager()))
+                ? Optional.of(new ProbeEndpoint(
+                        defaultEndpoint.name(),
+                        defaultEndpoint.connection(),
+                        address,
+                        defaultEndpoint.localAddresses(),
+                        defaultEndpoint.manager()))
                 : Optional.empty();
     }
 
@@ -75,9 +93,11 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
 
     /** Returns the progress message that announces the probe. */
     String progressMessage() {
-        String portList = String.join(", ", ports.stream().map(SwarmPort::toString).toList());
+        String portList =
+                String.join(", ", ports.stream().map(SwarmPort::toString).toList());
         return totalHosts > endpoints.size()
-                ? "Testing ports between " + endpoints.size() + " of " + totalHosts + " hosts (`skep doctor` tests all of them): " + portList
+                ? "Testing ports between " + endpoints.size() + " of " + totalHosts
+                        + " hosts (`skep doctor` tests all of them): " + portList
                 : "Testing ports between " + endpoints.size() + " hosts: " + portList;
     }
 
@@ -85,10 +105,11 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
     List<Finding> run() throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
         Set<String> reportedInconclusive = new HashSet<>();
-        for (PortProbeResult result :
-                PortProbe.probeAll(endpoints, ports, UUID.randomUUID().toString().substring(0, 8))) {
+        for (PortProbeResult result : PortProbe.probeAll(
+                endpoints, ports, UUID.randomUUID().toString().substring(0, 8))) {
             boolean involvesJoiningHost = joining.contains(result.from()) || joining.contains(result.to());
-            if (involvesJoiningHost && (result.state() != PortProbeResult.State.UNKNOWN || reportedInconclusive.add(result.to()))) {
+            if (involvesJoiningHost
+                    && (result.state() != PortProbeResult.State.UNKNOWN || reportedInconclusive.add(result.to()))) {
                 result.finding().ifPresent(findings::add);
             }
         }

@@ -33,7 +33,8 @@ public final class PortProbe {
      *
      * @param token a value unique to this run that identifies its packets
      */
-    public static List<PortProbeResult> probeAll(List<ProbeEndpoint> endpoints, List<SwarmPort> ports, String token) throws InterruptedException {
+    public static List<PortProbeResult> probeAll(List<ProbeEndpoint> endpoints, List<SwarmPort> ports, String token)
+            throws InterruptedException {
         List<PortProbeResult> results = new PortProbe(endpoints, ports, token).probe();
         if (results.stream().noneMatch(PortProbe::isBlocked)) {
             return results;
@@ -60,7 +61,10 @@ public final class PortProbe {
                     .toList();
             int udpPortCount = (int)
                     ports.stream().filter(port -> port.protocol().equals("udp")).count();
-            threads.add(start(endpoint, PortScripts.receiver(token, udpPortCount * (endpoints.size() - 1), portNumbers), receiverOutput));
+            threads.add(start(
+                    endpoint,
+                    PortScripts.receiver(token, udpPortCount * (endpoints.size() - 1), portNumbers),
+                    receiverOutput));
             List<String> targets = endpoints.stream()
                     .filter(other -> !other.equals(endpoint))
                     .flatMap(other -> ports.stream()
@@ -105,21 +109,26 @@ public final class PortProbe {
         Set<String> received = receiverOutput.getOrDefault(to.name(), Set.of());
         boolean connected = senderOutput.getOrDefault(from.name(), Set.of()).contains("open " + target(to, port));
         boolean arrived = port.protocol().equals("tcp")
-                ? from.localAddresses().stream().anyMatch(sourceAddress -> received.contains("tcp " + port.number() + " " + sourceAddress))
+                ? from.localAddresses().stream()
+                        .anyMatch(sourceAddress -> received.contains("tcp " + port.number() + " " + sourceAddress))
                 : received.contains("udp " + port.number() + " " + from.name());
         if (arrived || connected) {
             return PortProbeResult.State.OPEN;
         }
         boolean senderStarted = senderOutput.getOrDefault(from.name(), Set.of()).contains("knocking");
-        boolean conclusive = port.protocol().equals("udp") || received.stream().noneMatch(line -> isUnknownSource(line, port));
-        return senderStarted && conclusive && received.contains("watching") ? PortProbeResult.State.BLOCKED : PortProbeResult.State.UNKNOWN;
+        boolean conclusive =
+                port.protocol().equals("udp") || received.stream().noneMatch(line -> isUnknownSource(line, port));
+        return senderStarted && conclusive && received.contains("watching")
+                ? PortProbeResult.State.BLOCKED
+                : PortProbeResult.State.UNKNOWN;
     }
 
     /** Returns whether a connection came from an unknown address, which may belong to one of the hosts behind NAT. */
     private boolean isUnknownSource(String line, SwarmPort port) {
         String prefix = "tcp " + port.number() + " ";
         return line.startsWith(prefix)
-                && endpoints.stream().noneMatch(endpoint -> endpoint.localAddresses().contains(line.substring(prefix.length())));
+                && endpoints.stream()
+                        .noneMatch(endpoint -> endpoint.localAddresses().contains(line.substring(prefix.length())));
     }
 
     private static String target(ProbeEndpoint to, SwarmPort port) {

@@ -84,8 +84,16 @@ final class PortScripts {
      *     one
      */
     static Command receiver(String token, int expected, List<String> ports) {
-        List<String> args = new ArrayList<>(
-                List.of("sh", "-c", AS_ROOT, "sh", "timeout", Integer.toString(RECEIVE_SECONDS + 5), "perl", "-e", RECEIVER_SCRIPT));
+        List<String> args = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                AS_ROOT,
+                "sh",
+                "timeout",
+                Integer.toString(RECEIVE_SECONDS + 5),
+                "perl",
+                "-e",
+                RECEIVER_SCRIPT));
         args.add(Integer.toString(RECEIVE_SECONDS));
         args.add(token);
         args.add(Integer.toString(expected));

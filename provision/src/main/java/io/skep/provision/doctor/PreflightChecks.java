@@ -13,7 +13,8 @@ import java.util.TreeMap;
  * Evaluates the inspected hosts before a plan is applied. Only problems that are certain to break this plan are errors;
  * the rest are warnings. Problems that apply fixes by itself are not reported. Has no side effects.
  */
-record PreflightChecks(HostRequirements requirements, AffectedHosts hosts, SortedMap<Address, CheckedHost> checkedHosts) {
+record PreflightChecks(
+        HostRequirements requirements, AffectedHosts hosts, SortedMap<Address, CheckedHost> checkedHosts) {
 
     /** Returns the findings for each host that gets an engine or joins the swarm. */
     List<Finding> checkEachHost() {
@@ -49,7 +50,8 @@ record PreflightChecks(HostRequirements requirements, AffectedHosts hosts, Sorte
 
     /** Returns whether the host's engine uses an overlay storage driver, which is the default. */
     private boolean usesOverlayDriver(Address host) {
-        return requirements.spec(host.as("engine"))
+        return requirements
+                .spec(host.as("engine"))
                 .flatMap(spec -> Values.textOf(spec, "storage_driver"))
                 .filter(driver -> !driver.startsWith("overlay"))
                 .isEmpty();

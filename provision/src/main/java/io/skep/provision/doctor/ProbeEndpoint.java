@@ -12,7 +12,8 @@ import java.util.List;
  * @param localAddresses all of the host's addresses, by which receivers recognize its packets
  * @param manager whether the host is, or will be, a manager
  */
-public record ProbeEndpoint(String name, ReadOnlyConnection connection, String address, List<String> localAddresses, boolean manager) {
+public record ProbeEndpoint(
+        String name, ReadOnlyConnection connection, String address, List<String> localAddresses, boolean manager) {
 
     /**
      * Creates an endpoint for an inspected host. It uses the node's advertise address if there is one, and otherwise
@@ -20,10 +21,15 @@ public record ProbeEndpoint(String name, ReadOnlyConnection connection, String a
      *
      * @param outputs the outputs of the host resource
      */
-    public static ProbeEndpoint of(String name, ReadOnlyConnection connection, HostInspection inspection, Entries outputs, boolean manager) {
+    public static ProbeEndpoint of(
+            String name, ReadOnlyConnection connection, HostInspection inspection, Entries outputs, boolean manager) {
 
         return new ProbeEndpoint(
-                name, connection, inspection.advertiseAddress().isEmpty() ? internalAddress(outputs) : inspection.advertiseAddress(), inspection.addresses(), manager);
+                name,
+                connection,
+                inspection.advertiseAddress().isEmpty() ? internalAddress(outputs) : inspection.advertiseAddress(),
+                inspection.addresses(),
+                manager);
     }
 
     /** Returns the private address from a host's outputs, falling back to its main address. */

@@ -28,10 +28,12 @@ public final class SimulatedInspection {
      * @param engineVersion the version of the running engine, or an empty string if none is running
      * @param swarmState supplies the engine's swarm state on demand
      */
-    public static Optional<CommandResult> respond(Command command, boolean diskFull, String engineVersion, Supplier<String> swarmState) {
+    public static Optional<CommandResult> respond(
+            Command command, boolean diskFull, String engineVersion, Supplier<String> swarmState) {
         String line = command.line();
         if (line.startsWith(HostInspector.COMMAND.line())) {
-            String engineLines = engineVersion.isEmpty() ? "" : "engine " + engineVersion + "\nswarm " + swarmState.get() + "\n";
+            String engineLines =
+                    engineVersion.isEmpty() ? "" : "engine " + engineVersion + "\nswarm " + swarmState.get() + "\n";
             String hostLines = diskFull ? HEALTHY.replace("disk 20971520", "disk 1024") : HEALTHY;
             return Optional.of(new CommandResult(0, engineLines + hostLines, ""));
         } else if (line.equals(ContainerNetworking.COMMAND.line())) {
@@ -53,7 +55,10 @@ public final class SimulatedInspection {
     /** Adds the host's clock reading to a response if the command is the inspection command. */
     public static CommandResult withClock(Command command, CommandResult response, Instant clock) {
         return command.line().startsWith(HostInspector.COMMAND.line())
-                ? new CommandResult(response.exitCode(), "clock " + clock.toEpochMilli() + "\n" + response.stdout(), response.stderr())
+                ? new CommandResult(
+                        response.exitCode(),
+                        "clock " + clock.toEpochMilli() + "\n" + response.stdout(),
+                        response.stderr())
                 : response;
     }
 

@@ -31,7 +31,8 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
      * Returns the attributes that the bundle pins in the desired state. If the host still needs anything from the
      * bundle, the result also reports why the bundle is unusable, if it is.
      */
-    static PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+    static PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
         Optional<String> file = BundledEngine.bundlePath(desired.spec());
         if (file.isEmpty()) {
             return PinnedSpec.NONE;
@@ -48,8 +49,10 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
                 pinnedAttributes,
                 new BundleCheck(context, pinnedSpec, context.directory().resolve(file.get()))
                                 .findProblem(desired.address().as("host"))
-                                .map(problem -> Diagnostic.error("Unusable bundle", subject + ": " + problem + ".")
-                                        .withHint("Run `skep bundle` on a machine with network access to create a bundle."))
+                                .map(
+                                        problem -> Diagnostic.error("Unusable bundle", subject + ": " + problem + ".")
+                                                .withHint(
+                                                        "Run `skep bundle` on a machine with network access to create a bundle."))
                                 .stream()
                                 .toList());
     }
@@ -57,13 +60,15 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
     private static boolean isAlreadyInstalled(Entries pinnedSpec, Observed observed) {
         return observed instanceof Observed.Present(Entries values, Entries _)
                 && values.get(BundledEngine.BUNDLE_KEY).equals(pinnedSpec.get(BundledEngine.BUNDLE_KEY))
-                && Values.textsOf(values, EngineSpec.PRELOAD).containsAll(Values.textsOf(pinnedSpec, EngineSpec.PRELOAD));
+                && Values.textsOf(values, EngineSpec.PRELOAD)
+                        .containsAll(Values.textsOf(pinnedSpec, EngineSpec.PRELOAD));
     }
 
     private Optional<String> findProblem(Address host) throws InterruptedException {
         try (Bundle bundle = Bundle.open(file)) {
             bundle.verify();
-            if (BundledEngine.installsEngine(pinnedSpec) && bundle.manifest().engine().isEmpty()) {
+            if (BundledEngine.installsEngine(pinnedSpec)
+                    && bundle.manifest().engine().isEmpty()) {
                 return Optional.of(file + " contains only images and no Docker Engine to install");
             }
             return context.observed(host) instanceof Observed.Present
@@ -80,9 +85,11 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
     private Optional<String> findIncompatibility(Architecture architecture, HostFacts facts) {
         Optional<Architecture> hostArchitecture = Architecture.ofKernel(facts.architecture());
         if (!facts.architecture().isEmpty() && !hostArchitecture.equals(Optional.of(architecture))) {
-            return Optional.of(file + " was built for " + architecture.dockerName() + ", but the host's architecture is " + facts.architecture());
+            return Optional.of(file + " was built for " + architecture.dockerName()
+                    + ", but the host's architecture is " + facts.architecture());
         }
-        return BundledEngine.installsEngine(pinnedSpec) && EngineSources.find(facts, pinnedSpec).isEmpty()
+        return BundledEngine.installsEngine(pinnedSpec)
+                        && EngineSources.find(facts, pinnedSpec).isEmpty()
                 ? Optional.of(EngineSources.unsupportedReason(facts, pinnedSpec))
                 : Optional.empty();
     }

@@ -30,7 +30,9 @@ public final class EngineBlock implements BlockType {
             optional("http", new Type.Text(), "The engine's HTTP_PROXY."),
             optional("https", new Type.Text(), "The engine's HTTPS_PROXY."),
             optional(
-                    "no_proxy", UNORDERED_STRING_LIST, "The engine's NO_PROXY. Default: the host itself and private networks."));
+                    "no_proxy",
+                    UNORDERED_STRING_LIST,
+                    "The engine's NO_PROXY. Default: the host itself and private networks."));
 
     private static final Schema TLS = Schema.of(
             optional(
@@ -82,7 +84,10 @@ public final class EngineBlock implements BlockType {
                     optional("storage_opts", STRING_LIST, "Options of the storage driver, each \"name=value\"."),
                     optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
                     optional("labels", new Type.MapOf(new Type.Text(), true), "Labels of the engine."),
-                    optional("registry_mirrors", STRING_LIST, "Mirrors of Docker Hub, in the order in which they are tried."),
+                    optional(
+                            "registry_mirrors",
+                            STRING_LIST,
+                            "Mirrors of Docker Hub, in the order in which they are tried."),
                     optional(
                             "insecure_registries",
                             UNORDERED_STRING_LIST,
@@ -98,7 +103,10 @@ public final class EngineBlock implements BlockType {
                             Hardening.ATTRIBUTE,
                             new Type.OneOf(List.of(Hardening.CIS)),
                             "\"cis\" applies the CIS Docker Benchmark settings that are compatible with a swarm. Explicit options take precedence."),
-                    optional("preload", UNORDERED_STRING_LIST, "Image archives to load, relative to the topology's directory."),
+                    optional(
+                            "preload",
+                            UNORDERED_STRING_LIST,
+                            "Image archives to load, relative to the topology's directory."),
                     optional(
                             EngineSpec.USERS,
                             UNORDERED_STRING_LIST,

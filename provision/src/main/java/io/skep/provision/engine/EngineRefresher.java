@@ -46,7 +46,8 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
         return switch (context.observed(address)) {
             case Observed.Absent _ -> new Observed.Absent();
             case Observed.Unreachable(String reason) -> new Observed.Unreachable(reason);
-            case Observed.Foreign(String reason) -> new Observed.Unreachable(address + " is not managed by this topology: " + reason);
+            case Observed.Foreign(String reason) ->
+                new Observed.Unreachable(address + " is not managed by this topology: " + reason);
             case Observed.Present _ -> {
                 String name = Values.textOf(context.outputs(address), "name").orElse(address.label());
                 try {
@@ -89,7 +90,9 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                         Rootless.user(host).<Value>map(Values::text).orElse(Value.NOTHING))
                 .with(EngineSpec.USERS, DockerGroup.observe(host, target));
         return new Observed.Present(
-                status.daemon().map(running -> withRunningValues(values, running)).orElse(values),
+                status.daemon()
+                        .map(running -> withRunningValues(values, running))
+                        .orElse(values),
                 EngineOutputs.withPreviousVersion(
                         EngineOutputs.clearRollbackReason(outputs(status, files, host), target.outputs()),
                         target.outputs(),
@@ -118,7 +121,11 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                 : values.with(
                         EngineSpec.TLS,
                         tls.get()
-                                .observe(context, target, files.tls(), DaemonSettings.requiresClientCertificates(files.daemon())));
+                                .observe(
+                                        context,
+                                        target,
+                                        files.tls(),
+                                        DaemonSettings.requiresClientCertificates(files.daemon())));
     }
 
     /** Returns the values that the host's files hold for the managed attributes. */
@@ -167,9 +174,11 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      * Returns the archives whose images are all present. An archive whose file no longer exists counts as loaded if the
      * state lists it.
      */
-    private Value loadedArchives(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
-        List<String> requestedArchives =
-                requested().map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD)).orElse(List.of());
+    private Value loadedArchives(ReadOnlyConnection host, EngineStatus status)
+            throws RemoteException, InterruptedException {
+        List<String> requestedArchives = requested()
+                .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
+                .orElse(List.of());
         List<String> stored = target.stored()
                 .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
                 .orElse(List.of());
@@ -198,24 +207,28 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
         if (desired.isEmpty() || desired.get() == EngineSource.NONE) {
             return requested(EngineSource.ATTRIBUTE);
         }
-        return Values.text(EngineSources.detectOrigin(host, HostFacts.of(host), requested().orElse(Entries.NONE))
-                .map(EngineSource::keyword)
-                .orElse("elsewhere"));
+        return Values.text(
+                EngineSources.detectOrigin(host, HostFacts.of(host), requested().orElse(Entries.NONE))
+                        .map(EngineSource::keyword)
+                        .orElse("elsewhere"));
     }
 
     /**
      * Returns the configured {@code archive} or {@code bundle} block. If that block should supply the engine but a
      * different engine is installed, the checksum is replaced so that the plan shows a difference.
      */
-    private Value packagedSource(EngineSource source, ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    private Value packagedSource(EngineSource source, ReadOnlyConnection host)
+            throws RemoteException, InterruptedException {
         Value requestedBlock = requested(source.keyword());
         boolean installs =
                 requested().flatMap(EngineSource::of).filter(source::equals).isPresent();
         if (!(requestedBlock instanceof Entries block) || !installs) {
             return requestedBlock;
         }
-        Optional<EngineInstaller> installer = EngineSources.find(HostFacts.of(host), requested().orElse(Entries.NONE));
-        return installer.isPresent() && host.look(installer.get().checkUpToDate()).isSuccess()
+        Optional<EngineInstaller> installer =
+                EngineSources.find(HostFacts.of(host), requested().orElse(Entries.NONE));
+        return installer.isPresent()
+                        && host.look(installer.get().checkUpToDate()).isSuccess()
                 ? block
                 : block.with(EngineSource.SHA256, Values.text("another"));
     }

@@ -1,8 +1,5 @@
 package io.skep.provision.engine;
 
-
-
-
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.text.value.Value;
@@ -17,12 +14,10 @@ import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.tls.ServerCertificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Builds an engine's spec from its block and its profile, and validates it beyond the schema. Pure. */
 public final class EngineSpecReader {
@@ -67,7 +62,8 @@ public final class EngineSpecReader {
         if (profile instanceof Entries reference) {
             Values.textOf(reference, "resource")
                     .filter(resource -> !resource.startsWith(EngineType.KIND + "."))
-                    .ifPresent(resource -> problems.add("\"profile\" refers to " + resource + ", which is not an engine profile"));
+                    .ifPresent(resource ->
+                            problems.add("\"profile\" refers to " + resource + ", which is not an engine profile"));
         }
         Entries spec = read(body);
         if (!(spec.get(Hardening.ATTRIBUTE) instanceof Nothing)) {
@@ -75,9 +71,11 @@ public final class EngineSpecReader {
         }
         for (String option : Values.entriesOf(spec, "options").entries().keySet()) {
             if (option.equals("hosts")) {
-                problems.add("\"hosts\" in options conflicts with the engine's service unit. Use tls { listen } instead");
+                problems.add(
+                        "\"hosts\" in options conflicts with the engine's service unit. Use tls { listen } instead");
             } else if (DaemonSettings.attributeOf(option).isPresent()) {
-                problems.add("options must not contain \"" + option + "\". Use the attribute \"" + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
+                problems.add("options must not contain \"" + option + "\". Use the attribute \""
+                        + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
             }
         }
         problems.addAll(SourceValidator.validate(spec));
@@ -89,11 +87,13 @@ public final class EngineSpecReader {
         Set<String> variables = Values.entriesOf(spec, "environment").entries().keySet();
         variables.stream()
                 .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
-                .forEach(name -> problems.add("environment contains \"" + name + "\", which is not a valid variable name"));
+                .forEach(name ->
+                        problems.add("environment contains \"" + name + "\", which is not a valid variable name"));
         Set<String> proxyVariables = new TreeSet<>(ServiceDropIn.PROXY_VARIABLES.values());
         proxyVariables.retainAll(variables);
         if (!Values.entriesOf(spec, "proxy").entries().isEmpty()) {
-            proxyVariables.forEach(name -> problems.add("\"" + name + "\" in environment conflicts with the proxy block. Remove one of them"));
+            proxyVariables.forEach(name ->
+                    problems.add("\"" + name + "\" in environment conflicts with the proxy block. Remove one of them"));
         }
         return problems;
     }

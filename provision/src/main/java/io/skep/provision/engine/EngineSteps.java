@@ -50,7 +50,12 @@ public final class EngineSteps {
     }
 
     /** The parts of an engine to apply, and the additional parameters of their steps. */
-    private record Scope(Set<Part> parts, boolean firstInstall, boolean renewCertificate, String nodeAddress, String rollbackVersion) {
+    private record Scope(
+            Set<Part> parts,
+            boolean firstInstall,
+            boolean renewCertificate,
+            String nodeAddress,
+            String rollbackVersion) {
         static final Scope NEW = new Scope(Set.of(Part.values()), true, false, "", "");
     }
 
@@ -61,7 +66,8 @@ public final class EngineSteps {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create(Address address, Entries after, boolean _) ->
                 provisionSteps(address, after, observedValues(context, address), Scope.NEW);
-            case Change.Update update -> updateSteps(update, followingNode(context, update.address()), rollbackVersion(context, update));
+            case Change.Update update ->
+                updateSteps(update, followingNode(context, update.address()), rollbackVersion(context, update));
             case Change.Delete(Address address, Entries before, String _) -> removalSteps(address, before, context);
             case Change.Replace replace -> {
                 List<Step> steps = new ArrayList<>(removalSteps(replace.address(), replace.before(), context));
@@ -90,7 +96,8 @@ public final class EngineSteps {
         if (!previousVersion.isEmpty() && EngineSpec.rollsBack(update.after())) {
             parts.add(Part.BINARIES); // may need a rollback
         }
-        boolean renewCertificate = differences.stream().anyMatch(difference -> difference.path().equals("tls.rotation"));
+        boolean renewCertificate =
+                differences.stream().anyMatch(difference -> difference.path().equals("tls.rotation"));
         List<Step> steps = provisionSteps(
                 update.address(),
                 update.after(),
@@ -102,7 +109,10 @@ public final class EngineSteps {
         return steps.stream()
                 .map(step -> drained && step instanceof ConfigureEngine configure && showsAsDrift(configure)
                         ? new ConfigureDrainedEngine(
-                                configure.address(), configure.spec(), configure.dropped(), configure.renewCertificate())
+                                configure.address(),
+                                configure.spec(),
+                                configure.dropped(),
+                                configure.renewCertificate())
                         : step)
                 .toList();
     }
@@ -152,10 +162,12 @@ public final class EngineSteps {
         if (parts.contains(Part.BINARIES)) {
             // After a change of user the engine cannot be tested until it is configured, so it cannot be rolled back
             // either.
-            steps.add(new InstallEngine(address, spec, scope.nodeAddress(), userChanges ? "" : scope.rollbackVersion()));
+            steps.add(
+                    new InstallEngine(address, spec, scope.nodeAddress(), userChanges ? "" : scope.rollbackVersion()));
         }
         if (parts.contains(Part.SETTINGS)) {
-            steps.add(new ConfigureEngine(address, spec, EngineSpec.removedSettings(before, spec), scope.renewCertificate()));
+            steps.add(new ConfigureEngine(
+                    address, spec, EngineSpec.removedSettings(before, spec), scope.renewCertificate()));
         }
         if (parts.contains(Part.SYSTEM) && spec.entries().containsKey(EngineSpec.PATCH_LEVEL)) {
             steps.add(new PatchSystem(address, spec, scope.firstInstall()));
@@ -192,7 +204,9 @@ public final class EngineSteps {
      */
     private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
-        Entries outputs = context.observed(address) instanceof Observed.Present(Entries _, Entries observed) ? observed : Entries.NONE;
+        Entries outputs = context.observed(address) instanceof Observed.Present(Entries _, Entries observed)
+                ? observed
+                : Entries.NONE;
         Optional<String> interruptedVersion = context.isPending(address)
                 ? Values.textOf(outputs, EngineOutputs.PREVIOUS_VERSION).filter(text -> !text.isEmpty())
                 : Optional.empty();
@@ -201,14 +215,16 @@ public final class EngineSteps {
                         ? Values.textOf(outputs, "version")
                         : Optional.empty();
         return Values.textOf(update.after(), EngineSpec.VERSION)
-                .flatMap(desired -> interruptedVersion.or(() -> runningVersion).filter(candidate -> !EngineVersion.matches(desired, candidate)))
+                .flatMap(desired -> interruptedVersion
+                        .or(() -> runningVersion)
+                        .filter(candidate -> !EngineVersion.matches(desired, candidate)))
                 .orElse("");
     }
 
     private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
         Address host = address.as("host");
-        boolean reachable =
-                context.observed(host) instanceof Observed.Present && !(context.observed(address) instanceof Observed.Unreachable);
+        boolean reachable = context.observed(host) instanceof Observed.Present
+                && !(context.observed(address) instanceof Observed.Unreachable);
         if (!reachable || !hostRemains(context, host)) {
             return List.of();
         }

@@ -115,7 +115,8 @@ public final class EngineType implements ResourceType {
                             "live-restore is incompatible with swarm mode",
                             host + " is a swarm node, so its engine cannot use live-restore.",
                             range)
-                    .withHint("Remove live-restore from the engine's options, or remove the swarm block from the host."));
+                    .withHint(
+                            "Remove live-restore from the engine's options, or remove the swarm block from the host."));
         }
         if (Rootless.isRequested(engine.spec())) {
             diagnostics.add(Diagnostic.error(
@@ -152,20 +153,24 @@ public final class EngineType implements ResourceType {
      * overwrite.
      */
     @Override
-    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
         PinnedSpec bundle = BundleCheck.pin(context, desired, target, observed);
         if (!(observed instanceof Observed.Absent) || target.stored().isPresent()) {
             return bundle;
         }
         return new PinnedSpec(
                 bundle.overrides(),
-                Stream.concat(bundle.diagnostics().stream(), OverwrittenSettings.leftoverFileWarning(context, desired).stream())
+                Stream.concat(
+                                bundle.diagnostics().stream(),
+                                OverwrittenSettings.leftoverFileWarning(context, desired).stream())
                         .toList());
     }
 
     /** Imports the engine that is already installed on the host. The ID is ignored. */
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         return Optional.of(read(context, target));
     }
 
@@ -237,6 +242,8 @@ public final class EngineType implements ResourceType {
 
     /** Returns whether an update installs different software on the engine's host. */
     public static boolean installsSoftware(Change.Update engine) {
-        return engine.differences().stream().map(EngineSteps::attribute).anyMatch(EngineSpec.INSTALL_ATTRIBUTES::contains);
+        return engine.differences().stream()
+                .map(EngineSteps::attribute)
+                .anyMatch(EngineSpec.INSTALL_ATTRIBUTES::contains);
     }
 }

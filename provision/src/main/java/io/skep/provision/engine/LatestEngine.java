@@ -26,10 +26,11 @@ public final class LatestEngine {
         HostFacts facts = HostFacts.of(connection);
         EngineInstaller installer = EngineSources.require(host, facts, Entries.NONE);
         CommandResult result = connection.runDetached(id, installer.prepare(facts, true), _ -> {});
-        List<String> versions =
-                installer.parseVersions(connection.look(installer.listVersions()).stdout());
+        List<String> versions = installer.parseVersions(
+                connection.look(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
-            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + (result.isSuccess() ? "" : ". Updating the package index failed: " + lastLine(result)));
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source()
+                    + (result.isSuccess() ? "" : ". Updating the package index failed: " + lastLine(result)));
         }
         return versions.getFirst();
     }

@@ -61,10 +61,10 @@ public final class OverwrittenSettings {
     /** Returns a warning that lists the values that would be lost, or empty if the differences only add values. */
     public static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
         List<String> lines = differences.stream()
-                .filter(difference ->
-                        !(difference.before() instanceof Value.Nothing) && !NON_SETTING_ATTRIBUTES.contains(EngineSteps.attribute(difference)))
-                .map(difference ->
-                        "  " + difference.path() + ": " + format(difference, difference.before()) + " -> " + format(difference, difference.after()))
+                .filter(difference -> !(difference.before() instanceof Value.Nothing)
+                        && !NON_SETTING_ATTRIBUTES.contains(EngineSteps.attribute(difference)))
+                .map(difference -> "  " + difference.path() + ": " + format(difference, difference.before()) + " -> "
+                        + format(difference, difference.after()))
                 .toList();
         return lines.isEmpty()
                 ? Optional.empty()

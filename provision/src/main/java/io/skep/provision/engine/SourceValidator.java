@@ -22,9 +22,9 @@ final class SourceValidator {
         Optional<EngineSource> source = EngineSource.of(spec);
         Values.textOf(spec, EngineSpec.VERSION)
                 .filter(text -> !EngineVersion.isValidConstraint(text))
-                .ifPresent(
-                        text -> problems.add(
-                                "version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")" + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
+                .ifPresent(text ->
+                        problems.add("version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")"
+                                + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
         Entries repository = Values.entriesOf(spec, EngineSource.REPOSITORY);
         if (!repository.entries().isEmpty()) {
             if (source.filter(EngineSource.DOCKER::equals).isEmpty()) {
@@ -37,12 +37,14 @@ final class SourceValidator {
             if (source.filter(fileSource::equals).isPresent()) {
                 problems.addAll(validateFile(fileSource.keyword(), file));
             } else if (!file.entries().isEmpty()) {
-                problems.add("the " + fileSource.keyword() + " block does not match the engine's source. Set source = \"" + fileSource.keyword() + "\"");
+                problems.add("the " + fileSource.keyword()
+                        + " block does not match the engine's source. Set source = \"" + fileSource.keyword() + "\"");
             }
         }
         Entries bundle = Values.entriesOf(spec, EngineSource.BUNDLE.keyword());
         if (source.isEmpty() && !bundle.entries().isEmpty()) {
-            problems.add("the bundle block requires a source. Set source = \"bundle\" to install the bundle's engine," + " or set another source to load only its images");
+            problems.add("the bundle block requires a source. Set source = \"bundle\" to install the bundle's engine,"
+                    + " or set another source to load only its images");
         } else if ((source.filter(EngineSource.BUNDLE::equals).isPresent()
                         || !bundle.entries().isEmpty())
                 && bundle.get(EngineSource.FILE) instanceof Value.Nothing) {
@@ -56,11 +58,13 @@ final class SourceValidator {
         Optional<String> url = Values.textOf(repository, EngineSource.URL);
         Optional<String> fingerprint = Values.textOf(repository, EngineSource.FINGERPRINT);
         if (url.isPresent() != fingerprint.isPresent()) {
-            problems.add("repository.url and repository.fingerprint must be set together." + " The signing key is trusted only if it matches the fingerprint");
+            problems.add("repository.url and repository.fingerprint must be set together."
+                    + " The signing key is trusted only if it matches the fingerprint");
         }
         url.filter(text -> !text.matches(URL_PATTERN))
                 .ifPresent(_ -> problems.add(
-                        "repository.url must be a URL such as \"https://mirror.example.org/docker/debian\"." + " Put credentials in /etc/apt/auth.conf.d on the host"));
+                        "repository.url must be a URL such as \"https://mirror.example.org/docker/debian\"."
+                                + " Put credentials in /etc/apt/auth.conf.d on the host"));
         fingerprint
                 .filter(text -> !text.replace(" ", "").matches("[0-9A-Fa-f]{40}"))
                 .ifPresent(text ->
@@ -75,14 +79,17 @@ final class SourceValidator {
         List<String> problems = new ArrayList<>();
         Optional<String> url = Values.textOf(block, EngineSource.URL);
         if (url.isPresent() == Values.textOf(block, EngineSource.FILE).isPresent()) {
-            problems.add(name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
+            problems.add(
+                    name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
         }
         url.filter(text -> !text.matches(URL_PATTERN))
-                .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as" + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
+                .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as"
+                        + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
         if (Values.textOf(block, EngineSource.SHA256)
                 .filter(text -> text.matches("[0-9A-Fa-f]{64}"))
                 .isEmpty()) {
-            problems.add(name + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
+            problems.add(name
+                    + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
         }
         return problems;
     }

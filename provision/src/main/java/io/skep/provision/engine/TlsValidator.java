@@ -21,19 +21,21 @@ final class TlsValidator {
             return problems;
         }
         if (tls.get(EngineSpec.LISTEN) instanceof Value.Nothing) {
-            problems.add(
-                    "tls.listen is required. Set listen = \"0.0.0.0:2376\", or use one of the host's addresses");
+            problems.add("tls.listen is required. Set listen = \"0.0.0.0:2376\", or use one of the host's addresses");
         }
         Values.textOf(tls, EngineSpec.LISTEN)
                 .filter(listen -> ListenAddress.parse(listen).isEmpty())
-                .ifPresent(listen -> problems.add("tls.listen \"" + listen + "\" is not valid. Use an IP address of the host with an optional port, such as" + " \"10.0.0.5:2376\", or \"0.0.0.0\" for all addresses"));
+                .ifPresent(listen -> problems.add("tls.listen \"" + listen
+                        + "\" is not valid. Use an IP address of the host with an optional port, such as"
+                        + " \"10.0.0.5:2376\", or \"0.0.0.0\" for all addresses"));
         Values.textsOf(tls, EngineSpec.SANS).stream()
                 .filter(name -> !SubjectAltNames.isValid(name))
-                .forEach(name ->
-                        problems.add("tls.sans contains \"" + name + "\", which is neither a host name nor an IP address"));
+                .forEach(name -> problems.add(
+                        "tls.sans contains \"" + name + "\", which is neither a host name nor an IP address"));
         Values.entriesOf(spec, "options").entries().keySet().stream()
                 .filter(DaemonSettings::isTlsKey)
-                .forEach(option -> problems.add("\"" + option + "\" in options conflicts with the tls block. Remove one of them"));
+                .forEach(option ->
+                        problems.add("\"" + option + "\" in options conflicts with the tls block. Remove one of them"));
         return problems;
     }
 }

@@ -37,7 +37,9 @@ final class FactsReader {
         output.lines().forEach(line -> {
             int separatorIndex = line.indexOf('=');
             if (separatorIndex > 0) {
-                facts.put(line.substring(0, separatorIndex), line.substring(separatorIndex + 1).strip());
+                facts.put(
+                        line.substring(0, separatorIndex),
+                        line.substring(separatorIndex + 1).strip());
             }
         });
         return new HostFacts(

@@ -70,7 +70,9 @@ public record HostFacts(
         CommandResult output = host.look(FactsReader.COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
-                    "cannot detect the host's operating system: " + output.stderr().strip(), false);
+                    "cannot detect the host's operating system: "
+                            + output.stderr().strip(),
+                    false);
         }
         return FactsReader.parse(output.stdout());
     }

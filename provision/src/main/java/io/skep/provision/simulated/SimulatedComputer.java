@@ -127,8 +127,8 @@ public final class SimulatedComputer {
         ObjectNode document = JSON.createObjectNode();
         files.forEach(document.putObject("files")::put);
         ObjectNode detachedNode = document.putObject("detached");
-        detached.forEach(
-                (id, output) -> detachedNode.putObject(id).put("exit", output.exitCode()).put("out", output.stdout()));
+        detached.forEach((id, output) ->
+                detachedNode.putObject(id).put("exit", output.exitCode()).put("out", output.stdout()));
         document.set("engine", engine.toJson());
         return JSON.writeValueAsString(document);
     }

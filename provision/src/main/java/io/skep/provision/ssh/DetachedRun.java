@@ -77,7 +77,8 @@ final class DetachedRun {
     private void follow(String pid, long deadline) throws RemoteException, InterruptedException {
         Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
         if (!remaining.isPositive()) {
-            throw RemoteException.stillOpen("a command on " + host + " did not finish within " + command.timeout().toSeconds() + " s and is still running. Run `skep apply` to reattach to it");
+            throw RemoteException.stillOpen("a command on " + host + " did not finish within "
+                    + command.timeout().toSeconds() + " s and is still running. Run `skep apply` to reattach to it");
         }
         try {
             shell.run(command.line(), scripts.follow(output.byteCount(), pid), output, remaining);
@@ -90,7 +91,8 @@ final class DetachedRun {
     }
 
     private CommandResult collectResult(String status) throws RemoteException, InterruptedException {
-        output.write(runScript(scripts.remainingOutput(output.byteCount())).stdout().getBytes(StandardCharsets.UTF_8));
+        output.write(
+                runScript(scripts.remainingOutput(output.byteCount())).stdout().getBytes(StandardCharsets.UTF_8));
         output.close();
         if (!status.equals("0")) {
             runScript(scripts.markReported());
@@ -101,8 +103,7 @@ final class DetachedRun {
     private RemoteException handleInterrupted() throws RemoteException, InterruptedException {
         runScript(scripts.moveAside());
         return new RemoteException(
-                "a command on " + host + " was interrupted before it finished, possibly by a reboot: " + command,
-                true);
+                "a command on " + host + " was interrupted before it finished, possibly by a reboot: " + command, true);
     }
 
     private CommandResult runScript(String script) throws RemoteException, InterruptedException {

@@ -33,8 +33,8 @@ final class FileScripts {
                 "new=" + quote(path + ".skep-new") + ".$$",
                 "trap 'rm -f -- \"$new\"' EXIT",
                 "cat > \"$new\"",
-                "[ \"$(wc -c < \"$new\")\" -eq " + size + " ] || { echo 'the upload broke off' >&2; exit " + EXIT_TRUNCATED
-                        + "; }",
+                "[ \"$(wc -c < \"$new\")\" -eq " + size + " ] || { echo 'the upload broke off' >&2; exit "
+                        + EXIT_TRUNCATED + "; }",
                 "chown root:root -- \"$new\"",
                 "chmod " + quote(mode) + " -- \"$new\"",
                 "sync -- \"$new\"",

@@ -40,7 +40,11 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
     Result run(SessionSlot slot) throws LinkLostException, RemoteException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Result result = run(slot, err);
-        return new Result(result.exit, err.toString(StandardCharsets.UTF_8) + result.err, result.inputFailure, result.startupOutput);
+        return new Result(
+                result.exit,
+                err.toString(StandardCharsets.UTF_8) + result.err,
+                result.inputFailure,
+                result.startupOutput);
     }
 
     /**
@@ -63,8 +67,9 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
         if (exit.isEmpty()) {
             throw connectionLost(stdoutPump, stdinPump);
         }
-        Optional<String> startupOutput =
-                stdout.hasStarted() ? Optional.empty() : Optional.of((stdout.preamble() + "\n" + stderr.preamble()).strip());
+        Optional<String> startupOutput = stdout.hasStarted()
+                ? Optional.empty()
+                : Optional.of((stdout.preamble() + "\n" + stderr.preamble()).strip());
         return new Result(exit.get(), signalMessage(command), stdinPump.failure(), startupOutput);
     }
 
@@ -81,7 +86,8 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
             command.join(EXIT_STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ConnectionException e) {
             // Only the arrival of an exit status before the connection broke matters.
-            System.getLogger(RemoteExec.class.getName()).log(System.Logger.Level.DEBUG, "connection failed while waiting for the exit status", e);
+            System.getLogger(RemoteExec.class.getName())
+                    .log(System.Logger.Level.DEBUG, "connection failed while waiting for the exit status", e);
         }
         Integer status = command.getExitStatus();
         Signal signal = command.getExitSignal();
@@ -113,7 +119,8 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
     }
 
     private static LinkLostException connectionLost(StreamPump stdoutPump, StreamPump stdinPump) {
-        return stdoutPump.failure()
+        return stdoutPump
+                .failure()
                 .or(stdinPump::failure)
                 .map(cause -> new LinkLostException("the connection was lost", cause))
                 .orElseGet(() -> new LinkLostException("the connection was lost"));

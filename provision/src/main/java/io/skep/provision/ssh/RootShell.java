@@ -36,7 +36,8 @@ final class RootShell {
     private static final int MAX_ARG_LENGTH = 900;
 
     private static final String INPUT_MARKER = "skep begins here";
-    private static final String PRINT_OUTPUT_MARKER = "echo " + PreambleFilter.MARKER + "; echo " + PreambleFilter.MARKER + " >&2";
+    private static final String PRINT_OUTPUT_MARKER =
+            "echo " + PreambleFilter.MARKER + "; echo " + PreambleFilter.MARKER + " >&2";
     private static final String START = PRINT_OUTPUT_MARKER + "; exec sh -c \"$(printf %b \"$@\")\"";
 
     /**
@@ -106,7 +107,9 @@ final class RootShell {
 
     /** Returns the bytes to write to standard input ahead of the command's own input. */
     byte[] inputPrefix() throws RemoteException {
-        return usesSudoPassword() ? (revealPassword() + "\n" + INPUT_MARKER + "\n").getBytes(StandardCharsets.UTF_8) : new byte[0];
+        return usesSudoPassword()
+                ? (revealPassword() + "\n" + INPUT_MARKER + "\n").getBytes(StandardCharsets.UTF_8)
+                : new byte[0];
     }
 
     /** Returns the command's input, prefixed with the sudo password if there is one. */
@@ -119,8 +122,8 @@ final class RootShell {
      * tried only once.
      */
     String sudoCheckLine() {
-        return Command.quoteAll(
-                List.of("exec", "env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "sh", "-c", PRINT_OUTPUT_MARKER));
+        return Command.quoteAll(List.of(
+                "exec", "env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "sh", "-c", PRINT_OUTPUT_MARKER));
     }
 
     byte[] sudoCheckInput() throws RemoteException {
@@ -148,7 +151,8 @@ final class RootShell {
     void checkStarted(RemoteExec.Result result) throws RemoteException {
         check(
                 result,
-                user + " can log in to " + host + " but cannot run commands there (test with `ssh " + user + "@ADDRESS " + (user.equals("root") ? "" : "sudo ") + "true`). The host responded");
+                user + " can log in to " + host + " but cannot run commands there (test with `ssh " + user + "@ADDRESS "
+                        + (user.equals("root") ? "" : "sudo ") + "true`). The host responded");
     }
 
     private void check(RemoteExec.Result result, String failure) throws RemoteException {
@@ -164,32 +168,40 @@ final class RootShell {
         // Forced commands in cloud images print advice and exit with 142, so the status alone does not indicate a
         // signal.
         if (!result.err().isEmpty() || (output.isEmpty() && exit > SIGNAL_EXIT_BASE && exit <= MAX_SIGNAL_EXIT)) {
-            throw new RemoteException("a signal terminated the session on " + host + " before the command started", true);
+            throw new RemoteException(
+                    "a signal terminated the session on " + host + " before the command started", true);
         }
         throw new RemoteException(failure + ": " + (output.isEmpty() ? "exit status " + exit : output), false);
     }
 
     private Optional<String> describeSudoError(int exit, String output) {
         String userOnHost = user + " on " + host;
-        String sudoersHint = "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
+        String sudoersHint =
+                "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
         if (exit == 127 && output.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
-            return Optional.of(userOnHost + " is not root, and sudo is not installed. Install sudo on the host, or log in as root");
+            return Optional.of(userOnHost
+                    + " is not root, and sudo is not installed. Install sudo on the host, or log in as root");
         }
         if (output.contains("sudo: sorry, you must have a tty")) {
-            return Optional.of(userOnHost + " may use sudo only on a terminal. On the host, run: echo 'Defaults:" + user + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
+            return Optional.of(userOnHost + " may use sudo only on a terminal. On the host, run: echo 'Defaults:" + user
+                    + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
         }
         if (output.contains("is not in the sudoers file") || output.contains("may not run sudo")) {
-            return Optional.of(userOnHost + " may not become root: the user is not in the sudoers file; " + sudoersHint);
+            return Optional.of(
+                    userOnHost + " may not become root: the user is not in the sudoers file; " + sudoersHint);
         }
         if (output.contains("is not allowed to execute")) {
-            return Optional.of(userOnHost + " may not become root: the sudoers file allows only certain commands; " + sudoersHint);
+            return Optional.of(
+                    userOnHost + " may not become root: the sudoers file allows only certain commands; " + sudoersHint);
         }
         if (usesSudoPassword()
                 && (output.contains("incorrect password attempt") || output.contains("no password was provided"))) {
             return Optional.of("sudo on " + host + " rejected the sudo_password for " + user);
         }
         if (output.contains("sudo: a password is required") || output.contains("sudo: a terminal is required")) {
-            return Optional.of(userOnHost + " may not become root without a password, or is not in the sudoers file. Set" + " sudo_password = var.NAME in the driver block or, " + sudoersHint);
+            return Optional.of(
+                    userOnHost + " may not become root without a password, or is not in the sudoers file. Set"
+                            + " sudo_password = var.NAME in the driver block or, " + sudoersHint);
         }
         return Optional.empty();
     }

@@ -55,7 +55,8 @@ final class SocketDialer {
         return dialViaCommand(socketPath);
     }
 
-    private RemoteStream dialViaChannel(String socketPath) throws OpenFailException, RemoteException, InterruptedException {
+    private RemoteStream dialViaChannel(String socketPath)
+            throws OpenFailException, RemoteException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             SshLink link = pool.commandLink(RECONNECT_TIMEOUT);
             try {
@@ -68,8 +69,7 @@ final class SocketDialer {
             } catch (SSHException e) {
                 link.close();
                 if (attempt >= MAX_ATTEMPTS) {
-                    throw new RemoteException(
-                            "the connection to " + host + " was lost: " + e.getMessage(), true, e);
+                    throw new RemoteException("the connection to " + host + " was lost: " + e.getMessage(), true, e);
                 }
             }
         }
@@ -89,7 +89,8 @@ final class SocketDialer {
             shell.checkStarted(result);
             if (result.exit() != 0) {
                 throw new RemoteException(
-                        "socket " + socketPath + " does not exist on " + host + ". Run `systemctl status docker` on the host to check that Docker Engine is running",
+                        "socket " + socketPath + " does not exist on " + host
+                                + ". Run `systemctl status docker` on the host to check that Docker Engine is running",
                         true);
             }
         } catch (LinkLostException e) {
@@ -98,8 +99,8 @@ final class SocketDialer {
     }
 
     private RemoteStream dialViaCommand(String socketPath) throws RemoteException, InterruptedException {
-        String line = shell.commandLine(
-                "exec " + Command.quoteAll(List.of("docker", "--host", "unix://" + socketPath, "system", "dial-stdio")));
+        String line = shell.commandLine("exec "
+                + Command.quoteAll(List.of("docker", "--host", "unix://" + socketPath, "system", "dial-stdio")));
         SessionSlot slot = sessions.openForStream();
         try {
             Session.Command command = slot.exec(line);

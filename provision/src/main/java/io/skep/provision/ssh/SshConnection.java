@@ -69,7 +69,13 @@ final class SshConnection implements Connection {
             if (!sudoVerified) {
                 InputStream password = new ByteArrayInputStream(shell.sudoCheckInput());
                 try (SessionSlot slot = sessions.openForCommand()) {
-                    checkSudoResult(new RemoteExec(host, "sudo", shell.sudoCheckLine(), password, OutputStream.nullOutputStream(), DEFAULT_TIMEOUT)
+                    checkSudoResult(new RemoteExec(
+                                    host,
+                                    "sudo",
+                                    shell.sudoCheckLine(),
+                                    password,
+                                    OutputStream.nullOutputStream(),
+                                    DEFAULT_TIMEOUT)
                             .run(slot));
                     sudoVerified = true;
                 }
@@ -118,7 +124,8 @@ final class SshConnection implements Connection {
     public int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
         String line = shell.commandLine(command.line());
-        InputStream input = shell.prefixInput(new ByteArrayInputStream(command.input().orElse(new byte[0])));
+        InputStream input =
+                shell.prefixInput(new ByteArrayInputStream(command.input().orElse(new byte[0])));
         try (SessionSlot slot = sessions.openForCommand();
                 LineOutputStream stdout = new LineOutputStream(out);
                 LineOutputStream stderr = new LineOutputStream(err)) {
@@ -186,11 +193,13 @@ final class SshConnection implements Connection {
         Duration timeout = DEFAULT_TIMEOUT.plusSeconds(size / MIN_BYTES_PER_SECOND);
         String script = FileScripts.write(path, mode, size);
         for (int attempt = 1; ; attempt++) {
-            RemoteExec.Result result = exec("write " + path, script, content, new ByteArrayOutputStream(), timeout, MAX_ATTEMPTS);
+            RemoteExec.Result result =
+                    exec("write " + path, script, content, new ByteArrayOutputStream(), timeout, MAX_ATTEMPTS);
             // A truncated upload has not replaced the file, so it is safe to retry.
             if (result.exit() != FileScripts.EXIT_TRUNCATED || attempt >= MAX_ATTEMPTS) {
-                String reason =
-                        result.inputFailure().map(cause -> ": " + cause.getMessage()).orElse("");
+                String reason = result.inputFailure()
+                        .map(cause -> ": " + cause.getMessage())
+                        .orElse("");
                 requireSuccess(
                         "cannot write " + path,
                         new CommandResult(result.exit(), "", result.err().strip() + reason));
@@ -207,13 +216,15 @@ final class SshConnection implements Connection {
         return new CommandResult(result.exit(), "", result.err());
     }
 
-    private RemoteExec.Result exec(String displayName, String script, InputSource input, OutputStream out, Duration timeout, int maxAttempts)
+    private RemoteExec.Result exec(
+            String displayName, String script, InputSource input, OutputStream out, Duration timeout, int maxAttempts)
             throws RemoteException, InterruptedException {
         String line = shell.commandLine(script);
         for (int attempt = 1; ; attempt++) {
             try (SessionSlot slot = sessions.openForCommand();
                     InputStream in = input.open()) {
-                RemoteExec.Result result = new RemoteExec(host, displayName, line, shell.prefixInput(in), out, timeout).run(slot);
+                RemoteExec.Result result =
+                        new RemoteExec(host, displayName, line, shell.prefixInput(in), out, timeout).run(slot);
                 shell.checkStarted(result);
                 return result;
             } catch (LinkLostException e) {
@@ -230,8 +241,7 @@ final class SshConnection implements Connection {
     }
 
     private RemoteException connectionLost(String displayName, LinkLostException e) {
-        return new RemoteException(
-                "the connection to " + host + " was lost while running: " + displayName, true, e);
+        return new RemoteException("the connection to " + host + " was lost while running: " + displayName, true, e);
     }
 
     private void requireSuccess(String failure, CommandResult result) throws RemoteException {

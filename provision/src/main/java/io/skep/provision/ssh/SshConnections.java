@@ -92,7 +92,8 @@ public final class SshConnections implements AutoCloseable {
         } catch (IOException e) {
             link.slots().release();
             throw new RemoteException(
-                    "cannot start SFTP on " + host + " (" + e.getMessage() + "). Check that /etc/ssh/sshd_config on the host has a \"Subsystem sftp\" line",
+                    "cannot start SFTP on " + host + " (" + e.getMessage()
+                            + "). Check that /etc/ssh/sshd_config on the host has a \"Subsystem sftp\" line",
                     false,
                     e);
         }
@@ -107,7 +108,9 @@ public final class SshConnections implements AutoCloseable {
     /** Makes a failure non-retryable, while preserving whether an operation started earlier may still be running. */
     private static RemoteException asNonRetryable(RemoteException failure) {
         String message = String.valueOf(failure.getMessage());
-        return failure.open() ? RemoteException.stillOpen(message, failure) : new RemoteException(message, false, failure);
+        return failure.open()
+                ? RemoteException.stillOpen(message, failure)
+                : new RemoteException(message, false, failure);
     }
 
     private CachedConnection createConnection(Key key) {

@@ -58,19 +58,18 @@ record AuthorityFile(Path dataDirectory) {
                     Instant.parse(file.path(CertificateAuthority.SINCE).asString("")),
                     file.path(CertificateAuthority.ROTATED).asString(""),
                     file.path(CertificateAuthority.AFTER).asString(""));
-        } catch (JacksonException
-                | CertificateException
-                | IOException
-                | DateTimeException
-                | NoSuchElementException e) {
+        } catch (JacksonException | CertificateException | IOException | DateTimeException | NoSuchElementException e) {
             // The cause is dropped because it may quote the file, and therefore a private key.
-            throw new UserError(path() + " is damaged: it does not contain a valid certificate authority. Restore it from a backup, or move it" + " away and change rotate { ca } in the tls block to create a new CA");
+            throw new UserError(path()
+                    + " is damaged: it does not contain a valid certificate authority. Restore it from a backup, or move it"
+                    + " away and change rotate { ca } in the tls block to create a new CA");
         }
     }
 
     private static CaCertificate parseCertificate(JsonNode node) throws CertificateException, IOException {
-        X509Certificate certificate =
-                Pem.parseCertificates(node.path(CertificateAuthority.CERTIFICATE).asString("")).getFirst();
+        X509Certificate certificate = Pem.parseCertificates(
+                        node.path(CertificateAuthority.CERTIFICATE).asString(""))
+                .getFirst();
         String key = node.path(KEY).asString("");
         return new CaCertificate(certificate, key.isEmpty() ? Optional.empty() : Optional.of(Pem.parsePrivateKey(key)));
     }

@@ -82,7 +82,9 @@ public final class AuthorityType implements ResourceType {
     public static boolean changesTrust(Change change) {
         return switch (change) {
             case Change.Update update ->
-                update.differences().stream().map(Difference::path).anyMatch(path -> !TRUST_NEUTRAL_PATHS.contains(path));
+                update.differences().stream()
+                        .map(Difference::path)
+                        .anyMatch(path -> !TRUST_NEUTRAL_PATHS.contains(path));
             case Change.Create _, Change.Replace _ -> true;
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param rotation the value of {@code rotate.ca} for which it was created; empty if that was not set
  * @param predecessorSerial the serial number of the CA that it replaced; empty for the first CA
  */
-public record CertificateAuthority(CaCertificate root, List<CaCertificate> previous, Instant since, String rotation, String predecessorSerial) {
+public record CertificateAuthority(
+        CaCertificate root, List<CaCertificate> previous, Instant since, String rotation, String predecessorSerial) {
 
     /** The address of the topology's only CA. */
     public static final Address ADDRESS = Address.of("tls", "authority");
@@ -59,7 +60,8 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> previ
         Optional<CertificateAuthority> fromState = fromOutputs(outputs);
         Optional<CertificateAuthority> fromFile = new AuthorityFile(context.dataDirectory()).read();
         return fromState.isEmpty()
-                        || fromFile.filter(local -> local.isSameOrSuccessorOf(fromState.get())).isPresent()
+                        || fromFile.filter(local -> local.isSameOrSuccessorOf(fromState.get()))
+                                .isPresent()
                 ? fromFile
                 : fromState;
     }
@@ -71,10 +73,11 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> previ
                 return Optional.empty();
             }
             X509Certificate current = Pem.parseCertificates(text.get()).getFirst();
-            List<CaCertificate> previousCertificates = Pem.parseCertificates(Values.textOf(outputs, BUNDLE).orElse("")).stream()
-                    .filter(ca -> !ca.equals(current))
-                    .map(ca -> new CaCertificate(ca, Optional.empty()))
-                    .toList();
+            List<CaCertificate> previousCertificates =
+                    Pem.parseCertificates(Values.textOf(outputs, BUNDLE).orElse("")).stream()
+                            .filter(ca -> !ca.equals(current))
+                            .map(ca -> new CaCertificate(ca, Optional.empty()))
+                            .toList();
             return Optional.of(new CertificateAuthority(
                     new CaCertificate(current, Optional.empty()),
                     previousCertificates,

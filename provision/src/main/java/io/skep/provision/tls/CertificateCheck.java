@@ -36,7 +36,9 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
         }
         try {
             List<X509Certificate> certificates = Pem.parseCertificates(pem);
-            return certificates.isEmpty() ? "missing" : findProblem(certificates.getFirst(), now).orElse(VALID);
+            return certificates.isEmpty()
+                    ? "missing"
+                    : findProblem(certificates.getFirst(), now).orElse(VALID);
         } catch (CertificateException e) {
             return "unreadable";
         }
@@ -60,7 +62,9 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
         try {
             List<String> purposes = certificate.getExtendedKeyUsage();
             boolean client = purposes != null && purposes.contains(CLIENT_AUTH_OID);
-            return client == clientAuth ? Optional.empty() : Optional.of(clientAuth ? "not for clients" : "also for clients");
+            return client == clientAuth
+                    ? Optional.empty()
+                    : Optional.of(clientAuth ? "not for clients" : "also for clients");
         } catch (CertificateParsingException e) {
             return Optional.of("unreadable");
         }

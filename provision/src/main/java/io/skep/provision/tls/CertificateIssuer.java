@@ -74,14 +74,16 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
      * @param names the host names and IP addresses that clients connect to
      * @param peer whether the certificate also allows client authentication to other servers
      */
-    IssuedCertificate issueServer(CaCertificate signer, String name, SortedSet<String> names, KeyType type, Duration validity, boolean peer) {
+    IssuedCertificate issueServer(
+            CaCertificate signer, String name, SortedSet<String> names, KeyType type, Duration validity, boolean peer) {
         KeyPair pair = type.generateKeyPair(random);
         List<KeyPurposeId> purposes = new ArrayList<>(List.of(KeyPurposeId.id_kp_serverAuth));
         if (peer) {
             purposes.add(KeyPurposeId.id_kp_clientAuth);
         }
         GeneralName[] altNames = names.stream()
-                .map(altName -> new GeneralName(SubjectAltNames.isAddress(altName) ? GeneralName.iPAddress : GeneralName.dNSName, altName))
+                .map(altName -> new GeneralName(
+                        SubjectAltNames.isAddress(altName) ? GeneralName.iPAddress : GeneralName.dNSName, altName))
                 .toArray(GeneralName[]::new);
         return new IssuedCertificate(
                 issueLeaf(signer, name, pair.getPublic(), validity, purposes, Optional.of(new GeneralNames(altNames))),
@@ -91,7 +93,8 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
     /** Issues a client certificate with a new key. */
     IssuedCertificate issueClient(CaCertificate signer, String name, KeyType type, Duration validity) {
         KeyPair pair = type.generateKeyPair(random);
-        return new IssuedCertificate(issueClient(signer, name, pair.getPublic(), validity).certificate(), Optional.of(pair.getPrivate()));
+        return new IssuedCertificate(
+                issueClient(signer, name, pair.getPublic(), validity).certificate(), Optional.of(pair.getPrivate()));
     }
 
     /** Issues a client certificate for an existing key, which remains usable with its previous certificate. */
@@ -127,16 +130,15 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
             if (names.isPresent()) {
                 builder.addExtension(Extension.subjectAlternativeName, false, names.get());
             }
-            return sign(
-                    builder, signer.key().orElseThrow(() -> new IllegalArgumentException(signer + " cannot sign")));
+            return sign(builder, signer.key().orElseThrow(() -> new IllegalArgumentException(signer + " cannot sign")));
         });
     }
 
     private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key)
             throws OperatorCreationException, GeneralSecurityException {
         return new JcaX509CertificateConverter()
-                .getCertificate(
-                        builder.build(new JcaContentSignerBuilder(KeyType.signatureAlgorithm(key.getAlgorithm())).build(key)));
+                .getCertificate(builder.build(
+                        new JcaContentSignerBuilder(KeyType.signatureAlgorithm(key.getAlgorithm())).build(key)));
     }
 
     private interface CertificateTask<T> {

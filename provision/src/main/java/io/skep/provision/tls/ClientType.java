@@ -71,7 +71,8 @@ public final class ClientType implements ResourceType {
      */
     @Override
     public Observed read(ReadContext context, RefreshTarget target) {
-        ClientFiles files = ClientFiles.of(context.dataDirectory(), target.address().name());
+        ClientFiles files =
+                ClientFiles.of(context.dataDirectory(), target.address().name());
         Optional<CertificateAuthority> authority = CertificateAuthority.load(context);
         if (authority.isEmpty()) {
             return files.isComplete()
@@ -94,7 +95,8 @@ public final class ClientType implements ResourceType {
         String status = check.status(pem, context.now());
         boolean bundleCurrent = !files.isComplete() || bundleMatches(files.caBundle(), authority.get());
         return new Observed.Present(
-                observedValues(target, status.equals(CertificateCheck.VALID) && !bundleCurrent ? CA_BUNDLE_DIFFERS : status),
+                observedValues(
+                        target, status.equals(CertificateCheck.VALID) && !bundleCurrent ? CA_BUNDLE_DIFFERS : status),
                 Entries.NONE.with(CERTIFICATE, Values.text(pem)));
     }
 

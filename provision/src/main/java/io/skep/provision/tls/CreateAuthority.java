@@ -39,7 +39,8 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
         Entries desired = context.resolve(spec);
         AuthorityFile file = new AuthorityFile(context.dataDirectory());
         Optional<CertificateAuthority> existing = CertificateAuthority.load(context, context.outputs(address));
-        CertificateAuthority authority = existing.isPresent() ? update(context, existing.get(), desired) : createFirst(context, desired);
+        CertificateAuthority authority =
+                existing.isPresent() ? update(context, existing.get(), desired) : createFirst(context, desired);
         // Without a private key, the file would hold nothing that is not in the state.
         if (authority.root().canSign() || authority.previous().stream().anyMatch(CaCertificate::canSign)) {
             file.write(authority);
@@ -54,12 +55,19 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
     private static CertificateAuthority update(ApplyContext context, CertificateAuthority existing, Entries desired) {
         Duration overlap = AuthoritySpec.overlap(desired);
         if (isRotationDue(context, existing, desired)) {
-            context.progress("rotating the certificate authority" + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
+            context.progress("rotating the certificate authority"
+                    + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
             return existing.rotateTo(createRoot(context, desired), !overlap.isZero(), context.now(), rotation(desired));
         }
-        CertificateAuthority current = AuthoritySpec.customCa(desired).isPresent() && !existing.root().canSign()
-                ? new CertificateAuthority(createRoot(context, desired), existing.previous(), existing.since(), existing.rotation(), existing.predecessorSerial())
-                : existing;
+        CertificateAuthority current =
+                AuthoritySpec.customCa(desired).isPresent() && !existing.root().canSign()
+                        ? new CertificateAuthority(
+                                createRoot(context, desired),
+                                existing.previous(),
+                                existing.since(),
+                                existing.rotation(),
+                                existing.predecessorSerial())
+                        : existing;
         return current.isOverlapOver(overlap, context.now()) ? current.withoutPrevious() : current;
     }
 
@@ -67,12 +75,14 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
         Optional<Entries> customCa = AuthoritySpec.customCa(desired);
         if (customCa.isPresent()) {
             return !existing.root()
-                    .matchesPem(Values.textOf(customCa.get(), AuthoritySpec.CERTIFICATE).orElse(""));
+                    .matchesPem(Values.textOf(customCa.get(), AuthoritySpec.CERTIFICATE)
+                            .orElse(""));
         }
         String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
         return !rotation(desired).equals(existing.rotation())
                 || !Values.textOf(desired, AuthoritySpec.KEY_TYPE).equals(Optional.of(type))
-                || Validity.renewalReason(existing.root().certificate(), context.now()).isPresent();
+                || Validity.renewalReason(existing.root().certificate(), context.now())
+                        .isPresent();
     }
 
     private static String rotation(Entries desired) {
@@ -92,7 +102,8 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
 
     private static CaCertificate loadCustomCa(Entries customCa) {
         try {
-            PrivateKey key = Pem.parsePrivateKey(Values.textOf(customCa, AuthoritySpec.KEY).orElse(""));
+            PrivateKey key = Pem.parsePrivateKey(
+                    Values.textOf(customCa, AuthoritySpec.KEY).orElse(""));
             CaCertificate root = new CaCertificate(
                     Pem.parseCertificates(Values.textOf(customCa, AuthoritySpec.CERTIFICATE)
                                     .orElse(""))

@@ -20,7 +20,8 @@ import java.util.TreeSet;
  *
  * @param replaceKey whether to replace the private key too
  */
-record IssueClientCertificate(Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step {
+record IssueClientCertificate(
+        Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step {
 
     private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
@@ -72,7 +73,8 @@ record IssueClientCertificate(Address address, Entries spec, @JsonProperty("anew
             if (key.isEmpty() || files.certificate().isEmpty()) {
                 return Optional.empty();
             }
-            X509Certificate certificate = Pem.parseCertificates(files.certificate()).getFirst();
+            X509Certificate certificate =
+                    Pem.parseCertificates(files.certificate()).getFirst();
             boolean reusable = CaCertificate.keyMatches(Pem.parsePrivateKey(key.get()), certificate)
                     && KeyType.configNameOf(certificate.getPublicKey()).equals(type.configName());
             return reusable ? Optional.of(certificate) : Optional.empty();

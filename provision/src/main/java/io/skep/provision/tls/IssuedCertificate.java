@@ -13,7 +13,8 @@ public record IssuedCertificate(X509Certificate certificate, Optional<PrivateKey
 
     /** Returns the private key in PEM format. It must never be printed or logged. */
     public String keyPem() {
-        return key.map(Pem::encode).orElseThrow(() -> new IllegalStateException("the certificate was issued for an existing key"));
+        return key.map(Pem::encode)
+                .orElseThrow(() -> new IllegalStateException("the certificate was issued for an existing key"));
     }
 
     @Override

@@ -68,7 +68,9 @@ public enum KeyType {
 
     /** Returns the JDK's name of the signature algorithm for a key algorithm. */
     static String signatureAlgorithm(String algorithm) {
-        return algorithm.equals(RSA.name()) ? RSA.signatureAlgorithm : algorithm.equals(EC.name()) ? EC.signatureAlgorithm : algorithm;
+        return algorithm.equals(RSA.name())
+                ? RSA.signatureAlgorithm
+                : algorithm.equals(EC.name()) ? EC.signatureAlgorithm : algorithm;
     }
 
     /** Returns this type's {@code key_type} value. */

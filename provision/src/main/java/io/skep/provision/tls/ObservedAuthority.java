@@ -32,7 +32,8 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
                 values.put(name, configured.get(name));
             }
         }
-        AuthoritySpec.customCa(configured).ifPresent(customCa -> values.put(AuthoritySpec.CA, observedCustomCa(customCa)));
+        AuthoritySpec.customCa(configured)
+                .ifPresent(customCa -> values.put(AuthoritySpec.CA, observedCustomCa(customCa)));
         values.put(AuthoritySpec.CERTIFICATE, Values.text(certificateStatus(configured)));
         values.put(AuthoritySpec.CAN_SIGN, Values.bool(authority.root().canSign()));
         return new Entries(values);
@@ -46,8 +47,9 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
         Optional<String> validityProblem = AuthoritySpec.customCa(configured).isPresent()
                 ? Optional.empty()
                 : Validity.renewalReason(authority.root().certificate(), now);
-        return validityProblem.orElseGet(
-                () -> authority.isOverlapOver(AuthoritySpec.overlap(configured), now) ? OVERLAP_ENDED.text() : CertificateCheck.VALID);
+        return validityProblem.orElseGet(() -> authority.isOverlapOver(AuthoritySpec.overlap(configured), now)
+                ? OVERLAP_ENDED.text()
+                : CertificateCheck.VALID);
     }
 
     /**
@@ -55,12 +57,14 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
      * however it is encoded.
      */
     private Entries observedCustomCa(Entries configured) {
-        String configuredPem = Values.textOf(configured, AuthoritySpec.CERTIFICATE).orElse("");
+        String configuredPem =
+                Values.textOf(configured, AuthoritySpec.CERTIFICATE).orElse("");
         boolean matches = authority.root().matchesPem(configuredPem);
         TreeMap<String, Value> customCa = new TreeMap<>();
         customCa.put(
                 AuthoritySpec.CERTIFICATE,
-                Values.text(matches ? configuredPem : Pem.encode(authority.root().certificate())));
+                Values.text(
+                        matches ? configuredPem : Pem.encode(authority.root().certificate())));
         if (matches && authority.root().canSign()) {
             customCa.put(AuthoritySpec.KEY, configured.get(AuthoritySpec.KEY));
         }

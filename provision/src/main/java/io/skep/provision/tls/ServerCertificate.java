@@ -36,7 +36,8 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      * @param certificate the certificate in PEM format; empty if there is none
      */
     public String status(CertificateAuthority authority, String certificate, Instant now) {
-        return new CertificateCheck(authority.trusted(), keyType().configName(), names, isPeer()).status(certificate, now);
+        return new CertificateCheck(authority.trusted(), keyType().configName(), names, isPeer())
+                .status(certificate, now);
     }
 
     /**
@@ -56,7 +57,8 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
 
     private static boolean bundleMatches(String bundle, CertificateAuthority authority) {
         try {
-            return new HashSet<X509Certificate>(Pem.parseCertificates(bundle)).equals(new HashSet<>(authority.trusted()));
+            return new HashSet<X509Certificate>(Pem.parseCertificates(bundle))
+                    .equals(new HashSet<>(authority.trusted()));
         } catch (CertificateException e) {
             return false;
         }
@@ -69,9 +71,12 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
 
     /** Issues a certificate with a new key, or throws a {@code UserError} if the CA's key is not on this machine. */
     public IssuedCertificate issue(ApplyContext context, String name) {
-        CaCertificate signer = SigningAuthority.requireAuthority(context).serverSigner(context.now()).orElseThrow(() -> SigningAuthority.missingKeyError(context));
+        CaCertificate signer = SigningAuthority.requireAuthority(context)
+                .serverSigner(context.now())
+                .orElseThrow(() -> SigningAuthority.missingKeyError(context));
         Duration validity = AuthoritySpec.duration(tls, AuthoritySpec.VALID, DEFAULT_VALIDITY);
-        return new CertificateIssuer(new SecureRandom(), context.now()).issueServer(signer, name, names, keyType(), validity, isPeer());
+        return new CertificateIssuer(new SecureRandom(), context.now())
+                .issueServer(signer, name, names, keyType(), validity, isPeer());
     }
 
     /** Returns when a certificate expires, or empty if the text is not a certificate. */

@@ -8,7 +8,8 @@ final class SigningAuthority {
 
     /** The advice to show when the CA's key is on another machine. */
     static final String MISSING_KEY_HINT =
-            "Copy the .skep/tls directory from the machine that created the CA, encrypt the state on that machine" + " (`skep state rekey`), or change rotate { ca } in the tls block to create a new CA";
+            "Copy the .skep/tls directory from the machine that created the CA, encrypt the state on that machine"
+                    + " (`skep state rekey`), or change rotate { ca } in the tls block to create a new CA";
 
     private SigningAuthority() {}
 
@@ -29,6 +30,8 @@ final class SigningAuthority {
     }
 
     static UserError missingKeyError(ApplyContext context) {
-        return new UserError("the private key of the certificate authority is not in " + new AuthorityFile(context.dataDirectory()).path() + ", so this machine cannot sign certificates. " + MISSING_KEY_HINT);
+        return new UserError("the private key of the certificate authority is not in "
+                + new AuthorityFile(context.dataDirectory()).path() + ", so this machine cannot sign certificates. "
+                + MISSING_KEY_HINT);
     }
 }

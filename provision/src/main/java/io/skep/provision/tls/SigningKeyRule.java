@@ -30,7 +30,8 @@ public final class SigningKeyRule implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
-        if (AuthorityType.canSignAfter(planContext.observed(CertificateAuthority.ADDRESS), planContext.change(CertificateAuthority.ADDRESS))) {
+        if (AuthorityType.canSignAfter(
+                planContext.observed(CertificateAuthority.ADDRESS), planContext.change(CertificateAuthority.ADDRESS))) {
             return List.of();
         }
         SortedSet<Address> toSign = graph.steps().stream()
@@ -41,7 +42,9 @@ public final class SigningKeyRule implements OrderRule {
                 ? List.of()
                 : List.of(Diagnostic.error(
                                 "Missing CA private key",
-                                "The plan must sign a certificate for " + toSign.stream().map(Address::toString).collect(Collectors.joining(", ")) + ", but the private key of the certificate authority is not on this machine.")
+                                "The plan must sign a certificate for "
+                                        + toSign.stream().map(Address::toString).collect(Collectors.joining(", "))
+                                        + ", but the private key of the certificate authority is not on this machine.")
                         .withHint(SigningAuthority.MISSING_KEY_HINT + "."));
     }
 

@@ -43,7 +43,8 @@ public record StoreAuthority(String certificate, String key) {
      * @throws IOException if the CA's certificate or key cannot be parsed
      */
     public CertificateAndKey issueClient(String name, Duration validity, Instant now) throws IOException {
-        return encode(new CertificateIssuer(new SecureRandom(), now).issueClient(parseRoot(), name, KeyType.EC, validity));
+        return encode(
+                new CertificateIssuer(new SecureRandom(), now).issueClient(parseRoot(), name, KeyType.EC, validity));
     }
 
     /** Issues a server certificate with a new key, for one host name or IP address. */
@@ -58,7 +59,8 @@ public record StoreAuthority(String certificate, String key) {
 
     private CaCertificate parseRoot() throws IOException {
         try {
-            return new CaCertificate(Pem.parseCertificates(certificate).getFirst(), Optional.of(Pem.parsePrivateKey(key)));
+            return new CaCertificate(
+                    Pem.parseCertificates(certificate).getFirst(), Optional.of(Pem.parsePrivateKey(key)));
         } catch (CertificateException | NoSuchElementException e) {
             throw new IOException("it is not a certificate in PEM format", e);
         }

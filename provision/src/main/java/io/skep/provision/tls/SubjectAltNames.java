@@ -20,7 +20,10 @@ public final class SubjectAltNames {
     /** Returns the names in canonical form, without duplicates and blanks. */
     public static SortedSet<String> normalize(Collection<String> rawNames) {
         TreeSet<String> names = new TreeSet<>();
-        rawNames.stream().filter(entry -> !entry.isBlank()).map(SubjectAltNames::canonicalize).forEach(names::add);
+        rawNames.stream()
+                .filter(entry -> !entry.isBlank())
+                .map(SubjectAltNames::canonicalize)
+                .forEach(names::add);
         return names;
     }
 

@@ -124,7 +124,8 @@ public final class TlsBlock implements BlockType {
         List<String> clients =
                 body.get(CLIENTS) instanceof Nothing ? List.of(DEFAULT_CLIENT) : Values.textsOf(body, CLIENTS);
         for (String client : clients) {
-            resources.add(new Resource(Address.of(ClientType.KIND, client), clientSpec(body), clientDependencies, location));
+            resources.add(
+                    new Resource(Address.of(ClientType.KIND, client), clientSpec(body), clientDependencies, location));
         }
         return resources;
     }
@@ -162,7 +163,8 @@ public final class TlsBlock implements BlockType {
             block.diagnostics()
                     .error(
                             "Invalid certificate authority",
-                            "\"" + key + "\" must be sensitive. Use a variable with sensitive = true, or" + " sensitive(file(\"ca-key.pem\")).",
+                            "\"" + key + "\" must be sensitive. Use a variable with sensitive = true, or"
+                                    + " sensitive(file(\"ca-key.pem\")).",
                             block.sourceRanges().getOrDefault(key, block.range()));
         }
         if (attributeRanges.containsKey("rotate.ca")) {
@@ -189,8 +191,8 @@ public final class TlsBlock implements BlockType {
             }
             String type = KeyType.configNameOf(certificates.getFirst().getPublicKey());
             if (!KeyType.CONFIG_NAMES.contains(type)) {
-                return Optional.of(
-                        "has a key of type " + type + ". The type must be " + String.join(" or ", KeyType.CONFIG_NAMES) + ".");
+                return Optional.of("has a key of type " + type + ". The type must be "
+                        + String.join(" or ", KeyType.CONFIG_NAMES) + ".");
             }
             return certificates.getFirst().getBasicConstraints() >= 0
                     ? Optional.empty()

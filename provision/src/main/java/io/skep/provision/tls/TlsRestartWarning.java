@@ -34,16 +34,20 @@ public final class TlsRestartWarning implements OrderRule {
                 : List.of(new Diagnostic(
                         Severity.WARNING,
                         "Engines will restart to load their certificates",
-                        "The containers on " + engines.stream().map(Address::label).collect(Collectors.joining(", ")) + " will restart with the engine. Clients must wait until it is back.",
+                        "The containers on "
+                                + engines.stream().map(Address::label).collect(Collectors.joining(", "))
+                                + " will restart with the engine. Clients must wait until it is back.",
                         null,
                         List.of(),
-                        "To keep containers running on an engine outside a swarm, set options = { \"" + LIVE_RESTORE + "\" = true }."));
+                        "To keep containers running on an engine outside a swarm, set options = { \"" + LIVE_RESTORE
+                                + "\" = true }."));
     }
 
     private static boolean restartsContainers(Change change) {
         return change instanceof Change.Update update
                 && update.address().kind().equals("engine")
-                && update.differences().stream().anyMatch(difference -> difference.path().startsWith("tls."))
+                && update.differences().stream()
+                        .anyMatch(difference -> difference.path().startsWith("tls."))
                 && !Values.boolOf(Values.entriesOf(update.after(), "options"), LIVE_RESTORE)
                         .orElse(false);
     }

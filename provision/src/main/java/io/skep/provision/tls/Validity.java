@@ -40,7 +40,9 @@ public final class Validity {
             return Optional.of(
                     "not valid before " + formatDate(certificate.getNotBefore().toInstant()));
         }
-        return now.isBefore(renewalTime(certificate)) ? Optional.empty() : Optional.of("ends on " + formatDate(expiry(certificate)));
+        return now.isBefore(renewalTime(certificate))
+                ? Optional.empty()
+                : Optional.of("ends on " + formatDate(expiry(certificate)));
     }
 
     /** Formats an instant as an ISO date in UTC. */

@@ -50,12 +50,14 @@ class ArchiveTypeTest {
 
         assertThat(type.read(
                         context,
-                        new RefreshTarget(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
+                        new RefreshTarget(
+                                WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
                 .isEqualTo(new Observed.Present(spec("old.tar"), Entries.NONE));
         Files.delete(directory.resolve("old.tar"));
         assertThat(type.read(
                         context,
-                        new RefreshTarget(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
+                        new RefreshTarget(
+                                WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
                 .isInstanceOf(Observed.Absent.class);
     }
 

@@ -51,14 +51,16 @@ class AuditProbeTest {
         assertThat(Values.textOf(facts.info(), "logging")).hasValue("a<b");
         assertThat(facts.path("root")).hasValue("/");
         assertThat(facts.permissions("root"))
-                .hasValueSatisfying(permissions -> assertThat(permissions.owner()).isEqualTo("root:root"));
+                .hasValueSatisfying(
+                        permissions -> assertThat(permissions.owner()).isEqualTo("root:root"));
         assertThat(facts.containers()).extracting(ContainerInspection::name).containsExactly("one", "two");
         assertThat(facts.networks()).extracting(ContainerInspection::name).containsExactly("ingress");
         assertThat(facts.auditRules()).containsExactly("-w /usr/sbin/dockerd -p rwxa -k docker");
         assertThat(facts.dockerGroupMembers()).containsExactly("ann", "bob");
         assertThat(facts.sockets()).containsExactly("/run/docker.sock (Stream)");
         // The stub reports the script's shell as the container's process, which inherits this test's privileges.
-        boolean canGainPrivileges = Files.readString(Path.of("/proc/self/status")).contains("NoNewPrivs:\t0");
+        boolean canGainPrivileges =
+                Files.readString(Path.of("/proc/self/status")).contains("NoNewPrivs:\t0");
         assertThat(facts.escalatableContainerIds()).hasSize(canGainPrivileges ? 1 : 0);
     }
 
@@ -137,7 +139,8 @@ class AuditProbeTest {
         String line = AuditProbe.COMMAND.line().replace("/run/systemd/system", root.toString());
         Path errors = root.resolve("errors");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).redirectError(errors.toFile());
-        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
+        builder.environment()
+                .merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = builder.start();
         process.getOutputStream().close();
         String stdout = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

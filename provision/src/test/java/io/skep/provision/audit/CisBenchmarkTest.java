@@ -163,7 +163,8 @@ class CisBenchmarkTest {
         assertThat(CisBenchmark.CONTROLS)
                 .filteredOn(control -> !automated.contains(control.number()))
                 .hasSize(25)
-                .allMatch(control -> status(control.number(), "info {'swarm':'active','manager':true}") == ControlStatus.BY_HAND);
+                .allMatch(control ->
+                        status(control.number(), "info {'swarm':'active','manager':true}") == ControlStatus.BY_HAND);
         assertThat(CisBenchmark.CONTROLS)
                 .extracting(CisControl::number)
                 .doesNotHaveDuplicates()
@@ -189,7 +190,8 @@ class CisBenchmarkTest {
     void swarm_controls_require_manual_review_if_there_is_no_leader() {
         String leaderless = "info {'swarm':'active','manager':true,'managers':0,'trouble':'there is no leader'}";
 
-        assertThat(List.of("7.1", "7.3", "7.5")).allMatch(number -> status(number, leaderless) == ControlStatus.BY_HAND);
+        assertThat(List.of("7.1", "7.3", "7.5"))
+                .allMatch(number -> status(number, leaderless) == ControlStatus.BY_HAND);
     }
 
     @Test
@@ -199,7 +201,10 @@ class CisBenchmarkTest {
                         "container {'name':'/web." + slot + ".abcdefghijklmnopqrstuvwxy','host':{'Privileged':true}}")
                 .collect(Collectors.joining(";"));
 
-        assertThat(control("5.5").evaluator().apply(AuditFixtures.facts(fiveContainers)).reason())
+        assertThat(control("5.5")
+                        .evaluator()
+                        .apply(AuditFixtures.facts(fiveContainers))
+                        .reason())
                 .isEqualTo("privileged: web.1, web.2, web.3 and 2 more");
         assertThat(ContainerInspection.name(Entries.of(
                         Map.of("name", Values.text("/web.abcdefghijklmnopqrstuvwxy.abcdefghijklmnopqrstuvwxy")))))

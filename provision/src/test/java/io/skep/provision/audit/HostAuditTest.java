@@ -29,7 +29,8 @@ class HostAuditTest {
     @Test
     void suggests_apply_for_an_unapplied_or_drifted_setting() {
         assertThat(evaluate("2.2", "", HARDENED))
-                .isEqualTo(ControlResult.fail("icc is true; the topology specifies false, which `skep apply` will set"));
+                .isEqualTo(
+                        ControlResult.fail("icc is true; the topology specifies false, which `skep apply` will set"));
         assertThat(evaluate("2.2", "daemon {'icc':false}", HARDENED)).isEqualTo(ControlResult.pass("icc is false"));
         assertThat(evaluate("2.2", "", Entries.NONE)).isEqualTo(ControlResult.fail("icc is true"));
     }
@@ -42,8 +43,10 @@ class HostAuditTest {
         assertThat(evaluate("2.13", probeOutput, Entries.NONE.with("log_driver", Values.text("local")))
                         .reason())
                 .isEqualTo("the log driver is json-file; the topology specifies local, which `skep apply` will set");
-        assertThat(evaluate("2.13", probeOutput, Entries.NONE.with("log_driver", secret)).reason())
-                .isEqualTo("the log driver is json-file; the topology specifies another value, which `skep apply` will set");
+        assertThat(evaluate("2.13", probeOutput, Entries.NONE.with("log_driver", secret))
+                        .reason())
+                .isEqualTo(
+                        "the log driver is json-file; the topology specifies another value, which `skep apply` will set");
     }
 
     @Test

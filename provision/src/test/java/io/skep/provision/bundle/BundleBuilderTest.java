@@ -30,9 +30,12 @@ class BundleBuilderTest {
         BundleManifest manifest = build(new Engine.Archive(directory.resolve("docker-28.5.2.tgz")), "redis:7", "web:2");
 
         assertThat(manifest.architecture()).isEqualTo(Architecture.AMD64);
-        assertThat(manifest.parts()).extracting(BundlePart::name).containsExactly("docker-28.5.2.tgz", "redis:7", "web:2");
+        assertThat(manifest.parts())
+                .extracting(BundlePart::name)
+                .containsExactly("docker-28.5.2.tgz", "redis:7", "web:2");
         assertThat(manifest.images().getFirst().images().getFirst().tags()).containsExactly("redis:7");
-        assertThat(fakePrograms.commandLines().stream().map(line -> line.replaceFirst("--output \\S+", "--output FILE")))
+        assertThat(fakePrograms.commandLines().stream()
+                        .map(line -> line.replaceFirst("--output \\S+", "--output FILE")))
                 .containsExactly(
                         "docker image inspect --format {{.Os}}/{{.Architecture}} redis:7",
                         "docker save --output FILE redis:7",
@@ -109,7 +112,8 @@ class BundleBuilderTest {
 
         assertThatThrownBy(() -> build(new Engine.Archive(directory.resolve("docker.tgz")), "redis:7"))
                 .isInstanceOf(UserError.class)
-                .hasMessage("The local image redis:7 is for linux/amd64, but the bundle is for linux/arm64." + " Pull the right image first: docker pull --platform linux/arm64 redis:7");
+                .hasMessage("The local image redis:7 is for linux/amd64, but the bundle is for linux/arm64."
+                        + " Pull the right image first: docker pull --platform linux/arm64 redis:7");
 
         assertThat(directory.resolve("site.skepbundle")).hasContent("before");
         assertThat(listFiles()).containsExactly("docker.tgz", "site.skepbundle");
@@ -120,8 +124,7 @@ class BundleBuilderTest {
         Files.writeString(directory.resolve("docker.tgz"), "no archive");
 
         assertThatThrownBy(() -> build(new Engine.Archive(directory.resolve("docker.tgz"))))
-                .hasMessageEndingWith(
-                        "site.skepbundle: " + directory.resolve("docker.tgz") + " is not a gzip archive");
+                .hasMessageEndingWith("site.skepbundle: " + directory.resolve("docker.tgz") + " is not a gzip archive");
         assertThatThrownBy(() -> build(new Engine.Packages(directory)))
                 .hasMessageEndingWith(directory + " contains no docker.io_*.deb or docker-ce_*.deb package");
         assertThatThrownBy(() -> build(new Engine.Packages(directory.resolve("none"))))

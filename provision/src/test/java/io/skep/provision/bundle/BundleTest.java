@@ -42,7 +42,8 @@ class BundleTest {
             assertThat(image.name()).isEqualTo("redis:7");
         }
         try (LocalFile engine = LocalFile.open(directory, "site.skepbundle!/docker.tgz")) {
-            assertThat(Files.readAllBytes(engine.path())).isEqualTo(Files.readAllBytes(directory.resolve("docker.tgz")));
+            assertThat(Files.readAllBytes(engine.path()))
+                    .isEqualTo(Files.readAllBytes(directory.resolve("docker.tgz")));
         }
     }
 

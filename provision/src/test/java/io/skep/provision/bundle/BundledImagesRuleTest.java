@@ -34,7 +34,8 @@ class BundledImagesRuleTest {
         assertThat(warnings()).singleElement().satisfies(warning -> {
             assertThat(warning.severity()).isEqualTo(Severity.WARNING);
             assertThat(warning.detail())
-                    .startsWith("service.web (main.hcl:1:1) uses image nginx:latest, which is not in any engine's bundle.");
+                    .startsWith(
+                            "service.web (main.hcl:1:1) uses image nginx:latest, which is not in any engine's bundle.");
         });
     }
 
@@ -62,7 +63,8 @@ class BundledImagesRuleTest {
 
         RequiredImages required = RequiredImages.of(resources);
         assertThat(required.names()).containsExactly("redis:latest", "registry.shop:5000/web:1");
-        assertThat(required.withAdditional(List.of("docker.io/library/redis", "extra")).names())
+        assertThat(required.withAdditional(List.of("docker.io/library/redis", "extra"))
+                        .names())
                 .containsExactly("extra:latest", "redis:latest", "registry.shop:5000/web:1");
         assertThatThrownBy(() -> required.withAdditional(List.of("redis@sha256:ab")))
                 .hasMessageStartingWith("-image references image redis@sha256:ab by digest. ");

@@ -95,7 +95,8 @@ public final class FakePrograms {
     }
 
     static void writeEngineArchive(Path file, int machine) throws IOException {
-        byte[] elfHeader = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, (byte) machine, 0, 1, 0, 0, 0};
+        byte[] elfHeader = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, (byte) machine, 0, 1, 0, 0, 0
+        };
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file));
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {
             for (String name : List.of("docker/docker", "docker/dockerd")) {

@@ -80,14 +80,16 @@ class DoctorTest {
         for (String type : List.of("nfs4", "cifs", "xfs ftype=0")) {
             assertThat(CHECKS.errors("a", inspect(HEALTHY + "type " + type + "\n")))
                     .extracting(Finding::message)
-                    .containsExactly("the engine's data root would be on " + type + ", which overlay2 does not support");
+                    .containsExactly(
+                            "the engine's data root would be on " + type + ", which overlay2 does not support");
         }
         assertThat(CHECKS.of("a", inspect(HEALTHY + "inodes 900\nall_inodes 65536\n")))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.fatal()).isFalse();
                     assertThat(finding.message()).startsWith("only 900 inodes are free");
-                    assertThat(finding.remedy()).contains("a file system that allocates inodes dynamically, such as XFS");
+                    assertThat(finding.remedy())
+                            .contains("a file system that allocates inodes dynamically, such as XFS");
                 });
     }
 
@@ -111,8 +113,8 @@ class DoctorTest {
 
     @Test
     void reports_a_locked_swarm_missing_kernel_modules_and_dns_failure() throws Exception {
-        HostInspection inspection =
-                inspect(HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
+        HostInspection inspection = inspect(
+                HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
 
         assertThat(CHECKS.of("a", inspection)).extracting(Finding::check).containsExactly("swarm", "kernel", "dns");
         assertThat(CHECKS.of("a", inspection).getFirst().message()).contains("locked Swarm is encrypted");
@@ -135,8 +137,8 @@ class DoctorTest {
         FakeHost two = new FakeHost().stub("use Socket", 0, "watching\ntcp 7946 10.9.0.1\n");
         one.stub("/dev/tcp/", 0, "knocking\n");
         two.stub("/dev/tcp/", 0, "knocking\nopen tcp/10.9.0.1/2377\n");
-        List<SwarmPort> ports =
-                List.of(new SwarmPort("tcp", 2377, true), new SwarmPort("tcp", 7946, false), new SwarmPort("udp", 7946, false));
+        List<SwarmPort> ports = List.of(
+                new SwarmPort("tcp", 2377, true), new SwarmPort("tcp", 7946, false), new SwarmPort("udp", 7946, false));
 
         List<PortProbeResult> results = PortProbe.probeAll(
                 List.of(
@@ -196,7 +198,8 @@ class DoctorTest {
         disconnected.setUnreachable("the connection was lost");
         List<PortProbeResult> results = PortProbe.probeAll(
                 List.of(
-                        new ProbeEndpoint("one", receiver.stub("/dev/tcp/", 0, "knocking\n"), "10.9.0.1", List.of(), true),
+                        new ProbeEndpoint(
+                                "one", receiver.stub("/dev/tcp/", 0, "knocking\n"), "10.9.0.1", List.of(), true),
                         new ProbeEndpoint("two", withoutBash, "10.9.0.2", List.of(), true),
                         new ProbeEndpoint("three", disconnected, "10.9.0.3", List.of(), true)),
                 List.of(new SwarmPort("udp", 4789, false)),

@@ -60,8 +60,7 @@ class HostInspectorTest {
     }
 
     @Test
-    void measures_the_disk_of_a_data_root_that_does_not_exist_yet()
-            throws Exception {
+    void measures_the_disk_of_a_data_root_that_does_not_exist_yet() throws Exception {
         stubProgram("systemctl", "exit 3");
         stubProgram("df", """
                 echo "$2" > %s
@@ -73,7 +72,9 @@ class HostInspectorTest {
                 root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n/dev/x /mnt/data xfs rw,relatime 0 0\n");
 
         HostInspection inspection = inspect(
-                HostInspector.command(root.resolve("not/yet").toString()).line().replace("/proc/mounts", mounts.toString()),
+                HostInspector.command(root.resolve("not/yet").toString())
+                        .line()
+                        .replace("/proc/mounts", mounts.toString()),
                 root.toString());
 
         assertThat(root.resolve("measured")).hasContent(root.toString());
@@ -98,7 +99,8 @@ class HostInspectorTest {
     /** Runs the script with {@code systemdDirectory} as the marker directory that exists only on systemd hosts. */
     private HostInspection inspect(String line, String systemdDirectory) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line.replace("/run/systemd/system", systemdDirectory));
-        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
+        builder.environment()
+                .merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = builder.redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

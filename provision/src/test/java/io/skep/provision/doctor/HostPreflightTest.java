@@ -95,8 +95,7 @@ class HostPreflightTest {
     }
 
     @Test
-    void a_route_that_overlaps_the_address_pool_is_an_error_only_for_a_joining_host()
-            throws Exception {
+    void a_route_that_overlaps_the_address_pool_is_an_error_only_for_a_joining_host() throws Exception {
         desired.put(
                 Address.of("swarm", "cluster"),
                 resource(
@@ -133,10 +132,13 @@ class HostPreflightTest {
         addHost("b", "10.9.0.2", HEALTHY).stub("indextargets", 0, "deb.example.org security.example.org\n");
         planInstall("b");
 
-        assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class).hasMessageContaining("the 2 reasons");
+        assertThatThrownBy(this::runPreflight)
+                .isInstanceOf(PreflightFailure.class)
+                .hasMessageContaining("the 2 reasons");
         assertThat(errorMessages())
                 .containsExactly(
-                        "a: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, SUSE, Alpine and Arch;" + " this host runs plan9 4 with an unknown init system and no known package manager",
+                        "a: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, SUSE, Alpine and Arch;"
+                                + " this host runs plan9 4 with an unknown init system and no known package manager",
                         "b: cannot resolve any package server: deb.example.org, security.example.org");
     }
 

@@ -32,7 +32,8 @@ class PreflightChecksTest {
         Address address = HOST.as("engine");
         Resource resource = new Resource(address, engine, new TreeSet<>(), "main.hcl:1:1");
         TreeSet<Address> hosts = new TreeSet<>(List.of(HOST));
-        CheckedHost checked = new CheckedHost("a", new FakeHost(), HostInspection.parse("type nfs4\n", Duration.ZERO), List.of());
+        CheckedHost checked =
+                new CheckedHost("a", new FakeHost(), HostInspection.parse("type nfs4\n", Duration.ZERO), List.of());
         return new PreflightChecks(
                         new HostRequirements(new TreeMap<>(Map.of(address, resource))),
                         new AffectedHosts(hosts, hosts, new TreeSet<>(), new TreeSet<>()),

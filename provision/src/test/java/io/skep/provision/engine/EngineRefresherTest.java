@@ -32,7 +32,8 @@ class EngineRefresherTest {
     @TempDir
     Path directory;
 
-    private final FakeEngineHost engine = FakeEngineHost.runningVersion("20.10.24+dfsg1").withStorage("overlay2", "/opt/docker");
+    private final FakeEngineHost engine =
+            FakeEngineHost.runningVersion("20.10.24+dfsg1").withStorage("overlay2", "/opt/docker");
 
     @AfterEach
     void assertHostIsUnchanged() {
@@ -71,7 +72,9 @@ class EngineRefresherTest {
 
         Entries values = observedValues(SPEC.with("version", Values.text("28.5")), SPEC);
 
-        assertThat(values.get("version")).as("the stored constraint, because it matches").isEqualTo(Values.text("20.10"));
+        assertThat(values.get("version"))
+                .as("the stored constraint, because it matches")
+                .isEqualTo(Values.text("20.10"));
         assertThat(observedValues(SPEC.with("version", Values.text("28.5")), SPEC.with("version", Values.text("27")))
                         .get("version"))
                 .isEqualTo(Values.text("20.10.24+dfsg1"));
@@ -117,7 +120,8 @@ class EngineRefresherTest {
         assertThat(refresh(SPEC, SPEC))
                 .isInstanceOfSatisfying(
                         Observed.Unreachable.class,
-                        observed -> assertThat(observed.reason()).contains("alpha: /etc/docker/daemon.json is not a JSON object"));
+                        observed -> assertThat(observed.reason())
+                                .contains("alpha: /etc/docker/daemon.json is not a JSON object"));
     }
 
     @Test
@@ -151,7 +155,8 @@ class EngineRefresherTest {
         return refresh(new FakeHostContext(directory).withHost("alpha", engine.host), desired, stored);
     }
 
-    private static Observed refresh(FakeHostContext context, Entries desired, Entries stored) throws InterruptedException {
+    private static Observed refresh(FakeHostContext context, Entries desired, Entries stored)
+            throws InterruptedException {
         Value none = Entries.NONE;
         Optional<Entries> before = stored.equals(none) ? Optional.empty() : Optional.of(stored);
         return new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(desired), before, Entries.NONE));

@@ -74,7 +74,8 @@ class EngineTypeTest {
         assertThat(type.inducedDifferences(SPEC, new Change.Create(archive, archiveSpec, false)))
                 .hasSize(1);
         assertThat(type.inducedDifferences(SPEC, new Change.NoOp(archive))).isEmpty();
-        assertThat(type.inducedDifferences(SPEC, new Change.Update(archive, otherArchiveSpec, otherArchiveSpec, List.of())))
+        assertThat(type.inducedDifferences(
+                        SPEC, new Change.Update(archive, otherArchiveSpec, otherArchiveSpec, List.of())))
                 .isEmpty();
         assertThat(type.inducedDifferences(SPEC, new Change.Update(HOST, archiveSpec, archiveSpec, List.of())))
                 .isEmpty();
@@ -83,7 +84,8 @@ class EngineTypeTest {
     @Test
     void resumed_create_removes_settings_that_are_no_longer_configured() {
         Entries observed = SPEC.with("log_driver", Values.text("local"));
-        StubPlanContext context = new StubPlanContext().withObserved(ENGINE, new Observed.Present(observed, Entries.NONE));
+        StubPlanContext context =
+                new StubPlanContext().withObserved(ENGINE, new Observed.Present(observed, Entries.NONE));
 
         assertThat(type.planSteps(new Change.Create(ENGINE, SPEC, true), context))
                 .contains(new ConfigureEngine(ENGINE, SPEC, Entries.NONE.with("log_driver", Values.text("local"))));
@@ -108,7 +110,8 @@ class EngineTypeTest {
 
         List<Step> steps = type.planSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext());
 
-        assertThat(steps.stream().map(step -> step.getClass().getSimpleName())).containsExactly(expectedSteps.split(" "));
+        assertThat(steps.stream().map(step -> step.getClass().getSimpleName()))
+                .containsExactly(expectedSteps.split(" "));
     }
 
     @Test
@@ -119,10 +122,13 @@ class EngineTypeTest {
         Difference version = new Difference("version", Values.text("19.03"), Values.text("20.10"), false);
         Difference running = new Difference("running", Values.bool(false), Values.bool(true), false);
         StubPlanContext fresh = new StubPlanContext()
-                .withObserved(ENGINE, new Observed.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
+                .withObserved(
+                        ENGINE, new Observed.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
         StubPlanContext resumed = new StubPlanContext()
                 .withInterrupted(ENGINE)
-                .withObserved(ENGINE, new Observed.Present(stopped, Entries.NONE.with("former_version", Values.text("19.03.1"))));
+                .withObserved(
+                        ENGINE,
+                        new Observed.Present(stopped, Entries.NONE.with("former_version", Values.text("19.03.1"))));
 
         assertThat(type.planSteps(new Change.Update(ENGINE, older, desired, List.of(version)), fresh))
                 .containsExactly(new InstallEngine(ENGINE, desired, "", "19.03.1"));
@@ -137,12 +143,12 @@ class EngineTypeTest {
         Value twoUsers = Values.texts(List.of("ann", "bob"));
         Value oneUser = Values.texts(List.of("ann"));
         Difference userRemoved = new Difference("users", twoUsers, oneUser, false);
-        Change.Update update =
-                new Change.Update(ENGINE, SPEC.with("users", twoUsers), SPEC.with("users", oneUser), List.of(userRemoved));
+        Change.Update update = new Change.Update(
+                ENGINE, SPEC.with("users", twoUsers), SPEC.with("users", oneUser), List.of(userRemoved));
 
         assertThat(type.planSteps(update, new StubPlanContext()))
-                .containsExactly(
-                        new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE.with("users", twoUsers)));
+                .containsExactly(new UpdateDockerGroup(
+                        ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE.with("users", twoUsers)));
         assertThat(type.planSteps(new Change.Create(ENGINE, SPEC.with("users", oneUser), false), new StubPlanContext()))
                 .last()
                 .isEqualTo(new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE));
@@ -150,7 +156,8 @@ class EngineTypeTest {
 
     @Test
     void rejects_live_restore_on_a_swarm_member() {
-        Entries liveRestoreEnabled = Entries.of(Map.of("options", Entries.of(Map.of("live-restore", Values.bool(true)))));
+        Entries liveRestoreEnabled =
+                Entries.of(Map.of("options", Entries.of(Map.of("live-restore", Values.bool(true)))));
         Diagnostics problems = new Diagnostics();
 
         EngineType.validateSwarmMember(Specs.resource(Entries.NONE, new TreeSet<>()), Specs.RANGE, problems);
@@ -168,7 +175,9 @@ class EngineTypeTest {
         Entries withoutPreload = SPEC.with("preload", Value.NOTHING);
         Difference preloadRemoved = new Difference("preload", SPEC.get("preload"), Value.NOTHING, false);
 
-        assertThat(type.planSteps(new Change.Update(ENGINE, SPEC, withoutPreload, List.of(preloadRemoved)), new StubPlanContext()))
+        assertThat(type.planSteps(
+                        new Change.Update(ENGINE, SPEC, withoutPreload, List.of(preloadRemoved)),
+                        new StubPlanContext()))
                 .isEmpty();
     }
 
@@ -186,13 +195,17 @@ class EngineTypeTest {
     void delete_has_no_steps_if_the_host_is_destroyed_absent_or_unreachable() {
         Change.Delete delete = new Change.Delete(ENGINE, SPEC, "gone");
 
-        assertThat(type.planSteps(delete, contextWithHost().withChange(new Change.Delete(HOST, hostSpec("lab"), "gone"))))
+        assertThat(type.planSteps(
+                        delete, contextWithHost().withChange(new Change.Delete(HOST, hostSpec("lab"), "gone"))))
                 .isEmpty();
         assertThat(type.planSteps(
-                        delete, contextWithHost().withChange(new Change.Replace(HOST, hostSpec("lab"), hostSpec("lab"), List.of()))))
+                        delete,
+                        contextWithHost()
+                                .withChange(new Change.Replace(HOST, hostSpec("lab"), hostSpec("lab"), List.of()))))
                 .isEmpty();
         assertThat(type.planSteps(delete, new StubPlanContext())).isEmpty();
-        assertThat(type.planSteps(delete, new StubPlanContext().withObserved(HOST, new Observed.Unreachable("no route"))))
+        assertThat(type.planSteps(
+                        delete, new StubPlanContext().withObserved(HOST, new Observed.Unreachable("no route"))))
                 .isEmpty();
         assertThat(type.planSteps(delete, contextWithHost().withObserved(ENGINE, new Observed.Unreachable("no route"))))
                 .isEmpty();
@@ -200,7 +213,8 @@ class EngineTypeTest {
 
     @Test
     void no_op_and_forget_have_no_steps() {
-        assertThat(type.planSteps(new Change.NoOp(ENGINE), new StubPlanContext())).isEmpty();
+        assertThat(type.planSteps(new Change.NoOp(ENGINE), new StubPlanContext()))
+                .isEmpty();
         assertThat(type.planSteps(new Change.Forget(ENGINE, "gone"), new StubPlanContext()))
                 .isEmpty();
         assertThat(type.kind()).isEqualTo("engine");

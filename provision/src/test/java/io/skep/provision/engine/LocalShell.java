@@ -29,8 +29,9 @@ public record LocalShell(Path directory) {
 
     /** Runs a command line. Tests use this for commands whose host paths they had to rewrite. */
     public Result run(String line) throws IOException, InterruptedException {
-        ProcessBuilder shell =
-                new ProcessBuilder("sh", "-c", line).directory(directory.toFile()).redirectErrorStream(true);
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", line)
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
         shell.environment().merge("PATH", directory.toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

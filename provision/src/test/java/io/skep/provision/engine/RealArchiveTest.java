@@ -55,7 +55,8 @@ class RealArchiveTest {
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
         context = new FakeHostContext(directory).withHost("real", connection);
         Files.write(
-                directory.resolve("old.tgz"), connection.download("/srv/old.tgz").orElseThrow());
+                directory.resolve("old.tgz"),
+                connection.download("/srv/old.tgz").orElseThrow());
     }
 
     @AfterAll
@@ -82,7 +83,8 @@ class RealArchiveTest {
     @Test
     @Order(2)
     void uploads_a_local_archive_and_runs_containers() throws Exception {
-        Entries spec = spec("file", "old.tgz", checksum("old")).with("labels", Values.textEntries(Map.of("size", "small")));
+        Entries spec =
+                spec("file", "old.tgz", checksum("old")).with("labels", Values.textEntries(Map.of("size", "small")));
 
         install(spec);
 
@@ -136,8 +138,8 @@ class RealArchiveTest {
     }
 
     private static Observed.Present refresh(Entries spec) throws Exception {
-        return (Observed.Present)
-                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
+        return (Observed.Present) new EngineType()
+                .read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
     }
 
     private static void install(Entries spec) throws Exception {

@@ -105,8 +105,7 @@ class RealFreshHostTest {
         assertThatThrownBy(RealFreshHostTest::install)
                 .hasMessageContainingAll("real: Docker Engine could not be installed", "404");
 
-        assertThat(host.exec(
-                        "dpkg --audit; find /etc/docker /var/lib/skep/engine-before -type f 2> /dev/null || true"))
+        assertThat(host.exec("dpkg --audit; find /etc/docker /var/lib/skep/engine-before -type f 2> /dev/null || true"))
                 .isEmpty();
     }
 

@@ -82,7 +82,8 @@ class RealRepositoryTest {
 
         assertThatThrownBy(() -> install(spec("20.10", wrongFingerprint)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("real: Docker Engine is not available", "is not trusted", fingerprint, wrongFingerprint);
+                .hasMessageContainingAll(
+                        "real: Docker Engine is not available", "is not trusted", fingerprint, wrongFingerprint);
 
         assertThat(host.exec(LIST_LEFTOVERS)).isEmpty();
     }
@@ -185,13 +186,13 @@ class RealRepositoryTest {
                 "version",
                 Values.text(version),
                 "repository",
-                Values.textEntries(
-                        Map.of("url", "http://" + repository.address() + "/docker", "fingerprint", expectedFingerprint)))));
+                Values.textEntries(Map.of(
+                        "url", "http://" + repository.address() + "/docker", "fingerprint", expectedFingerprint)))));
     }
 
     private static Observed.Present refresh(Entries spec) throws Exception {
-        return (Observed.Present)
-                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
+        return (Observed.Present) new EngineType()
+                .read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
     }
 
     private static void install(Entries spec) throws Exception {

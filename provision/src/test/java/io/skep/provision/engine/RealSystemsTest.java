@@ -39,8 +39,9 @@ class RealSystemsTest {
     private static final EngineType TYPE = new EngineType();
 
     /** Builds an image from the host's {@code echo} and runs a container that prints a message. */
-    private static final String RUN_CONTAINER = "tar -chf - /bin/echo $(ldd /bin/echo | grep -o '/[^ ]*') 2> /dev/null |"
-            + " docker import - greeting:1 > /dev/null && docker run --rm greeting:1 /bin/echo it runs";
+    private static final String RUN_CONTAINER =
+            "tar -chf - /bin/echo $(ldd /bin/echo | grep -o '/[^ ]*') 2> /dev/null |"
+                    + " docker import - greeting:1 > /dev/null && docker run --rm greeting:1 /bin/echo it runs";
 
     @TempDir
     Path directory;
@@ -69,7 +70,8 @@ class RealSystemsTest {
             Observed.Present observed = (Observed.Present)
                     TYPE.read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
             assertThat(observed.values()).isEqualTo(spec);
-            assertThat(Values.textOf(observed.outputs(), "version").orElseThrow()).startsWith(version);
+            assertThat(Values.textOf(observed.outputs(), "version").orElseThrow())
+                    .startsWith(version);
 
             String pid = host.exec("pidof dockerd");
             run(context, List.of(new ConfigureEngine(ENGINE, spec("large"), spec)));

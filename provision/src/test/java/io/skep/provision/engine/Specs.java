@@ -16,7 +16,8 @@ import java.util.TreeSet;
 /** Builds engine specs and diagnostics the same way a host block does. */
 public final class Specs {
 
-    static final SourceRange RANGE = new SourceRange("main.hcl", new SourcePosition(7, 3, 0), new SourcePosition(7, 9, 6));
+    static final SourceRange RANGE =
+            new SourceRange("main.hcl", new SourcePosition(7, 3, 0), new SourcePosition(7, 9, 6));
 
     private Specs() {}
 

@@ -43,8 +43,8 @@ class SystemsTest {
                 "NAME=\"Arch Linux\";ID=arch;BUILD_ID=rolling | systemd | pacman | arch | Arch's own packages, which provide only one version at a time",
                 "NAME=\"Flatcar Container Linux by Kinvolk\";ID=flatcar;ID_LIKE=coreos;VERSION_ID=4230.2.1 | systemd | '' | flatcar 4230.2.1 | packages, because Flatcar ships it with the operating system",
             })
-    void selects_the_installer_for_each_system(String release, String init, String packageManager, String displayName, String source)
-            throws Exception {
+    void selects_the_installer_for_each_system(
+            String release, String init, String packageManager, String displayName, String source) throws Exception {
         HostFacts facts = facts(release, init, packageManager);
 
         assertThat(facts.displayName()).isEqualTo(displayName);
@@ -53,7 +53,8 @@ class SystemsTest {
 
     @ParameterizedTest
     @CsvSource({"raspbian, systemd, apt-get", "fedora, systemd, ''", "alpine, busybox, apk", "rocky, sysvinit, yum"})
-    void finds_no_installer_for_unsupported_systems(String system, String init, String packageManager) throws Exception {
+    void finds_no_installer_for_unsupported_systems(String system, String init, String packageManager)
+            throws Exception {
         assertThat(Installers.find(facts("ID=" + system, init, packageManager))).isEmpty();
     }
 
@@ -67,7 +68,8 @@ class SystemsTest {
     }
 
     /** Returns the facts of a system. The test's values come last, so that they override those of this machine. */
-    private HostFacts facts(String release, String init, String packageManager) throws IOException, InterruptedException {
+    private HostFacts facts(String release, String init, String packageManager)
+            throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("os-release"), release.replace(';', '\n') + "\n");
         Process shell = new ProcessBuilder(
                         "sh", "-c", HostFacts.COMMAND.line().replace("/etc/os-release", file.toString()))

@@ -18,8 +18,7 @@ public final class LocalCommands {
     /** Runs a command and returns its output. Throws if the command fails. */
     public static String run(List<String> args) {
         try {
-            Process process =
-                    new ProcessBuilder(args).redirectErrorStream(true).start();
+            Process process = new ProcessBuilder(args).redirectErrorStream(true).start();
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {

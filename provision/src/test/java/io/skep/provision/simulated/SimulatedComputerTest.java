@@ -35,7 +35,9 @@ class SimulatedComputerTest {
 
         assertThat(restored.toJson()).isEqualTo(computer.toJson());
         assertThat(restored.readFile("/etc/x")).contains("ä\n".getBytes(StandardCharsets.UTF_8));
-        assertThat(restored.detachedResult("step-1")).map(CommandResult::exitCode).contains(3);
+        assertThat(restored.detachedResult("step-1"))
+                .map(CommandResult::exitCode)
+                .contains(3);
         assertThat(restored.isEngineRunning()).isFalse();
     }
 }

@@ -87,9 +87,15 @@ class CommandsTest {
         Connection connection = connect("admin");
         byte[] largeInput = new byte[3_000_000];
 
-        assertThat(connection.run(Command.mutating("wc", "-c").withInput(largeInput)).stdout().strip())
+        assertThat(connection
+                        .run(Command.mutating("wc", "-c").withInput(largeInput))
+                        .stdout()
+                        .strip())
                 .isEqualTo("3000000");
-        assertThat(connection.run(Command.mutating("true").withInput(largeInput)).isSuccess()).isTrue();
+        assertThat(connection
+                        .run(Command.mutating("true").withInput(largeInput))
+                        .isSuccess())
+                .isTrue();
     }
 
     @Test

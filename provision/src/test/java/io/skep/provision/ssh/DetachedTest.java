@@ -125,7 +125,8 @@ class DetachedTest {
     @Test
     void loses_no_output_when_the_connection_drops() throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
-        String dropConnection = "for i in 1 2 3 4 5 6; do echo $i; [ $i = 3 ] && pkill -9 -f 'sshd: roo[t]@'; sleep 0.4; done";
+        String dropConnection =
+                "for i in 1 2 3 4 5 6; do echo $i; [ $i = 3 ] && pkill -9 -f 'sshd: roo[t]@'; sleep 0.4; done";
 
         CommandResult output = connect("root").runDetached("cut", script(dropConnection), lines::add);
 

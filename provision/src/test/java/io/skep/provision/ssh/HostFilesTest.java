@@ -82,7 +82,8 @@ class HostFilesTest {
     @Test
     void stat_of_a_missing_file_is_empty_and_read_fails() throws IOException {
         assertThat(files.stat(directory.resolve("none").toString())).isEmpty();
-        assertThatThrownBy(() -> files.read(directory.resolve("none").toString())).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> files.read(directory.resolve("none").toString()))
+                .isInstanceOf(IOException.class);
     }
 
     @Test

@@ -58,7 +58,8 @@ class IdentitiesTest {
     void default_identity_files_are_offered_if_no_key_is_configured() throws Exception {
         Files.copy(authorizedKey, Files.createDirectory(home.resolve(".ssh")).resolve("id_ecdsa"));
 
-        assertThatThrownBy(() -> connect(endpointWith(Fallback.AGENT, generateKey("other")))).hasMessageContaining("authorized_keys");
+        assertThatThrownBy(() -> connect(endpointWith(Fallback.AGENT, generateKey("other"))))
+                .hasMessageContaining("authorized_keys");
         connect(endpointWith(Fallback.NONE));
 
         assertThat(server.logins()).isOne();
@@ -67,10 +68,12 @@ class IdentitiesTest {
     @Test
     void a_locked_key_or_a_public_key_selects_its_key_in_the_agent() throws Exception {
         Path locked = Files.copy(authorizedKey, home.resolve("locked"));
-        LocalCommands.run("ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "a long phrase", "-f", locked.toString());
+        LocalCommands.run(
+                "ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "a long phrase", "-f", locked.toString());
         Path pub = Path.of(authorizedKey + ".pub");
 
-        assertThatThrownBy(() -> connect(endpointWith(Fallback.NONE, locked))).hasMessageContaining("ssh-add " + locked);
+        assertThatThrownBy(() -> connect(endpointWith(Fallback.NONE, locked)))
+                .hasMessageContaining("ssh-add " + locked);
         assertThatThrownBy(() -> connect(endpointWith(Fallback.NONE, pub))).hasMessageContaining("is a public key");
         startAgent(generateKey("other"), authorizedKey);
         connect(endpointWith(Fallback.NONE, locked));
@@ -94,7 +97,8 @@ class IdentitiesTest {
     void keys_beyond_the_servers_limit_are_offered_on_another_connection() throws Exception {
         server.limitAuthTries(3);
 
-        connect(endpointWith(Fallback.NONE, generateKey("a"), generateKey("b"), generateKey("c"), generateKey("d"), authorizedKey));
+        connect(endpointWith(
+                Fallback.NONE, generateKey("a"), generateKey("b"), generateKey("c"), generateKey("d"), authorizedKey));
 
         assertThat(server.connections()).isBetween(2, 4);
     }
@@ -102,7 +106,15 @@ class IdentitiesTest {
     @Test
     void too_many_keys_for_the_servers_limit_are_reported_before_a_ban() throws Exception {
         server.limitAuthTries(1);
-        Endpoint endpoint = endpointWith(Fallback.NONE, generateKey("a"), generateKey("b"), generateKey("c"), generateKey("d"), generateKey("e"), generateKey("f"), authorizedKey);
+        Endpoint endpoint = endpointWith(
+                Fallback.NONE,
+                generateKey("a"),
+                generateKey("b"),
+                generateKey("c"),
+                generateKey("d"),
+                generateKey("e"),
+                generateKey("f"),
+                authorizedKey);
 
         assertThatThrownBy(() -> connect(endpoint)).hasMessageContaining("MaxAuthTries");
         assertThatThrownBy(() -> connect(endpoint)).hasMessageContaining("MaxAuthTries");
@@ -143,8 +155,9 @@ class IdentitiesTest {
     @Test
     void gives_actionable_advice_for_a_host_key_error() throws Exception {
         HostTrust wrongTrust = new HostTrust.PublicKey(Files.readString(Path.of(generateKey("other") + ".pub")));
-        String fingerprint =
-                LocalCommands.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
+        String fingerprint = LocalCommands.run(
+                        "ssh-keygen", "-lf", server.hostKey().toString())
+                .split(" ", -1)[1];
 
         assertThatThrownBy(() -> connect(server.endpoint().with(wrongTrust)))
                 .hasMessageContaining("correct host_key in the topology")

@@ -46,14 +46,16 @@ class PasswordsTest {
     void logs_in_with_a_password() throws Exception {
         server.requirePassword();
 
-        assertThat(runEcho(server.endpointWithPassword(EmbeddedSshServer.PASSWORD))).isEqualTo("here");
+        assertThat(runEcho(server.endpointWithPassword(EmbeddedSshServer.PASSWORD)))
+                .isEqualTo("here");
     }
 
     @Test
     void logs_in_with_keyboard_interactive() throws Exception {
         server.requireKeyboardInteractive();
 
-        assertThat(runEcho(server.endpointWithPassword(EmbeddedSshServer.PASSWORD))).isEqualTo("here");
+        assertThat(runEcho(server.endpointWithPassword(EmbeddedSshServer.PASSWORD)))
+                .isEqualTo("here");
     }
 
     @Test
@@ -75,16 +77,18 @@ class PasswordsTest {
 
     @Test
     void command_receives_its_input_whether_or_not_sudo_reads_the_password() throws Exception {
-        Path sudoDirectory =
-                installFakeSudo("IFS= read -r given; [ \"$given\" = hush ] || { echo 'sudo: 1 incorrect password attempt' >&2;"
+        Path sudoDirectory = installFakeSudo(
+                "IFS= read -r given; [ \"$given\" = hush ] || { echo 'sudo: 1 incorrect password attempt' >&2;"
                         + " exit 1; }");
         Endpoint endpoint = server.prependPath(sudoDirectory).endpointWithSudo("ann", "hush");
         Command command = Command.mutating("cat").withInput("first\nlast".getBytes(StandardCharsets.UTF_8));
 
-        CommandResult withPrompt = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+        CommandResult withPrompt =
+                connections.connect("alpha", endpoint, Duration.ZERO).run(command);
         connections.close();
         installFakeSudo(":");
-        CommandResult withoutPrompt = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+        CommandResult withoutPrompt =
+                connections.connect("alpha", endpoint, Duration.ZERO).run(command);
 
         assertThat(withPrompt).isEqualTo(new CommandResult(0, "first\nlast", ""));
         assertThat(withoutPrompt).isEqualTo(withPrompt);
@@ -93,7 +97,8 @@ class PasswordsTest {
     @Test
     void a_wrong_password_for_sudo_is_tried_once() throws Exception {
         Path tries = directory.resolve("tries");
-        Path sudoDirectory = installFakeSudo("echo try >> " + tries + "; echo 'sudo: 1 incorrect password attempt' >&2; exit 1");
+        Path sudoDirectory =
+                installFakeSudo("echo try >> " + tries + "; echo 'sudo: 1 incorrect password attempt' >&2; exit 1");
         Endpoint endpoint = server.prependPath(sudoDirectory).endpointWithSudo("ann", "battery staple");
 
         RemoteException error = catchThrowableOfType(RemoteException.class, () -> runEcho(endpoint));

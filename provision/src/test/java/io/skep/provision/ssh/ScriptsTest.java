@@ -71,7 +71,9 @@ class ScriptsTest {
                         + " PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c 'while IFS= read -r line;"
                         + " do [ \"$line\" = \"skep begins here\" ] && { " + START + "; }; done; exit 71' sh cat");
         assertThat(new String(
-                        shell.prefixInput(new ByteArrayInputStream(new byte[] {'x'})).readAllBytes(), UTF_8))
+                        shell.prefixInput(new ByteArrayInputStream(new byte[] {'x'}))
+                                .readAllBytes(),
+                        UTF_8))
                 .isEqualTo("hush\nskep begins here\nx");
         assertThat(shell.sudoCheckLine()).isEqualTo("exec env LC_ALL=C sudo -k -S -p '' -- sh -c '" + ANNOUNCE + "'");
         assertThatThrownBy(() -> shell.checkSudoAccepted(notStarted("sudo: 1 incorrect password attempt")))

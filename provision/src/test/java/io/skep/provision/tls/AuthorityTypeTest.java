@@ -97,7 +97,8 @@ class AuthorityTypeTest {
         assertThat(differences(desired, desired, duringOverlap)).containsExactly("certificate");
 
         Entries afterOverlap = applyCa(desired);
-        assertThat(Pem.parseCertificates(Values.textOf(afterOverlap, "bundle").orElseThrow())).hasSize(1);
+        assertThat(Pem.parseCertificates(Values.textOf(afterOverlap, "bundle").orElseThrow()))
+                .hasSize(1);
         assertThat(afterOverlap.get("certificate")).isEqualTo(duringOverlap.get("certificate"));
         assertThat(Files.readString(file())).containsOnlyOnce("BEGIN PRIVATE KEY");
     }
@@ -114,7 +115,8 @@ class AuthorityTypeTest {
         Entries rsa = spec(Map.of("key_type", Values.text("rsa")));
         assertThat(differences(rsa, shortLived, after)).containsExactly("key_type");
         applyCa(rsa);
-        assertThat(KeyType.configNameOf(storedCa().root().certificate().getPublicKey())).isEqualTo("rsa");
+        assertThat(KeyType.configNameOf(storedCa().root().certificate().getPublicKey()))
+                .isEqualTo("rsa");
     }
 
     @Test
@@ -145,16 +147,21 @@ class AuthorityTypeTest {
 
     @Test
     void adopts_a_custom_ca_and_requires_a_matching_key() throws Exception {
-        CaCertificate customCa = new CertificateIssuer(new SecureRandom(), context.now()).createCa("own", KeyType.EC, Duration.ofDays(900));
-        CaCertificate other = new CertificateIssuer(new SecureRandom(), context.now()).createCa("other", KeyType.EC, Duration.ofDays(900));
+        CaCertificate customCa = new CertificateIssuer(new SecureRandom(), context.now())
+                .createCa("own", KeyType.EC, Duration.ofDays(900));
+        CaCertificate other = new CertificateIssuer(new SecureRandom(), context.now())
+                .createCa("other", KeyType.EC, Duration.ofDays(900));
 
         Entries outputs = applyCa(customCaSpec(customCa, customCa));
 
         assertThat(outputs.get("certificate")).isEqualTo(Values.text(Pem.encode(customCa.certificate())));
-        assertThat(differences(customCaSpec(customCa, customCa), customCaSpec(customCa, customCa), outputs)).isEmpty();
-        assertThat(differences(customCaSpec(other, other), customCaSpec(customCa, customCa), outputs)).contains("ca.certificate");
+        assertThat(differences(customCaSpec(customCa, customCa), customCaSpec(customCa, customCa), outputs))
+                .isEmpty();
+        assertThat(differences(customCaSpec(other, other), customCaSpec(customCa, customCa), outputs))
+                .contains("ca.certificate");
         Files.delete(file());
-        assertThatThrownBy(() -> new CreateAuthority(CertificateAuthority.ADDRESS, customCaSpec(customCa, other)).run(context))
+        assertThatThrownBy(() ->
+                        new CreateAuthority(CertificateAuthority.ADDRESS, customCaSpec(customCa, other)).run(context))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("\"ca.key\" does not match \"ca.certificate\"")
                 .hasMessageNotContaining("PRIVATE");
@@ -178,7 +185,8 @@ class AuthorityTypeTest {
         assertThat(clientStatus()).isEqualTo("valid");
         assertThat(files.resolve("key.pem")).hasContent(key);
         assertThat(Files.readString(files.resolve("cert.pem"))).isNotEqualTo(certificate);
-        assertThat(Pem.parseCertificates(Files.readString(files.resolve("ca.pem")))).hasSize(2);
+        assertThat(Pem.parseCertificates(Files.readString(files.resolve("ca.pem"))))
+                .hasSize(2);
 
         issueClient(true);
         assertThat(Files.readString(files.resolve("key.pem"))).isNotEqualTo(key);
@@ -225,8 +233,9 @@ class AuthorityTypeTest {
     }
 
     private List<String> differences(Entries desired, Entries prior, Entries outputs) throws Exception {
-        Observed observed =
-                TYPE.read(context, new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(desired), Optional.of(prior), outputs));
+        Observed observed = TYPE.read(
+                context,
+                new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(desired), Optional.of(prior), outputs));
         return observed instanceof Observed.Present(Entries values, Entries _)
                 ? new Differ(new SecretDigest("salt"))
                         .differences(TYPE.schema(), desired, prior, values).stream()

@@ -22,7 +22,8 @@ class CertificateCheckTest {
     @Test
     void a_matching_certificate_is_valid_even_with_extra_names() {
         assertThat(status(oneYearCertificate, NOW)).isEqualTo("valid");
-        assertThat(new CertificateCheck(List.of(ROOT.certificate()), "ec", SubjectAltNames.normalize(List.of("alpha")), false)
+        assertThat(new CertificateCheck(
+                                List.of(ROOT.certificate()), "ec", SubjectAltNames.normalize(List.of("alpha")), false)
                         .status(oneYearCertificate, NOW))
                 .isEqualTo("valid");
     }
@@ -31,8 +32,10 @@ class CertificateCheckTest {
     void renewal_is_due_thirty_days_before_expiry_to_the_second() {
         Instant expiry = NOW.plus(Duration.ofDays(365));
 
-        assertThat(status(oneYearCertificate, expiry.minus(Duration.ofDays(30)).minusSeconds(1))).isEqualTo("valid");
-        assertThat(status(oneYearCertificate, expiry.minus(Duration.ofDays(30)))).isEqualTo("ends on 2027-12-01");
+        assertThat(status(oneYearCertificate, expiry.minus(Duration.ofDays(30)).minusSeconds(1)))
+                .isEqualTo("valid");
+        assertThat(status(oneYearCertificate, expiry.minus(Duration.ofDays(30))))
+                .isEqualTo("ends on 2027-12-01");
         assertThat(status(oneYearCertificate, expiry.minusSeconds(1))).isEqualTo("ends on 2027-12-01");
         assertThat(status(oneYearCertificate, expiry)).isEqualTo("expired on 2027-12-01");
         assertThat(status(oneYearCertificate, NOW.minus(Duration.ofDays(1)))).isEqualTo("not valid before 2026-12-01");
@@ -54,16 +57,22 @@ class CertificateCheckTest {
         assertThat(status("", NOW)).isEqualTo("missing");
         assertThat(status("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n", NOW))
                 .isEqualTo("unreadable");
-        assertThat(new CertificateCheck(List.of(other.certificate()), "ec", NAMES, false).status(oneYearCertificate, NOW))
+        assertThat(new CertificateCheck(List.of(other.certificate()), "ec", NAMES, false)
+                        .status(oneYearCertificate, NOW))
                 .isEqualTo("of another authority");
-        assertThat(new CertificateCheck(List.of(root), "ec", SubjectAltNames.normalize(List.of("alpha", "10.0.0.6", "Web")), false)
+        assertThat(new CertificateCheck(
+                                List.of(root),
+                                "ec",
+                                SubjectAltNames.normalize(List.of("alpha", "10.0.0.6", "Web")),
+                                false)
                         .status(oneYearCertificate, NOW))
                 .isEqualTo("without 10.0.0.6, web");
         assertThat(new CertificateCheck(List.of(root), "rsa", NAMES, false).status(oneYearCertificate, NOW))
                 .isEqualTo("with a key that is not rsa");
         assertThat(new CertificateCheck(List.of(root), "ec", NAMES, true).status(oneYearCertificate, NOW))
                 .isEqualTo("not for clients");
-        assertThat(new CertificateCheck(List.of(other.certificate(), root), "ec", NAMES, false).status(oneYearCertificate, NOW))
+        assertThat(new CertificateCheck(List.of(other.certificate(), root), "ec", NAMES, false)
+                        .status(oneYearCertificate, NOW))
                 .isEqualTo("valid");
     }
 
@@ -78,8 +87,8 @@ class CertificateCheckTest {
     }
 
     private static String issueServer(Duration validity) {
-        return Pem.encode(
-                ISSUER.issueServer(ROOT, "alpha", NAMES, KeyType.EC, validity, false).certificate());
+        return Pem.encode(ISSUER.issueServer(ROOT, "alpha", NAMES, KeyType.EC, validity, false)
+                .certificate());
     }
 
     private static String status(String pem, Instant now) {

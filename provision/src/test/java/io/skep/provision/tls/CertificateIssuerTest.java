@@ -34,10 +34,16 @@ class CertificateIssuerTest {
     void issues_server_and_client_certificates_that_the_jdk_accepts(KeyType type) throws Exception {
         CaCertificate root = ISSUER.createCa("shop", type, YEAR);
         IssuedCertificate server = ISSUER.issueServer(
-                root, "alpha", SubjectAltNames.normalize(List.of("alpha", "10.0.0.5", "FE80::1")), type, Duration.ofDays(90), false);
+                root,
+                "alpha",
+                SubjectAltNames.normalize(List.of("alpha", "10.0.0.5", "FE80::1")),
+                type,
+                Duration.ofDays(90),
+                false);
         IssuedCertificate client = ISSUER.issueClient(root, "alice", type, Duration.ofDays(30));
 
-        X509Certificate parsed = Pem.parseCertificates(Pem.encode(server.certificate())).getFirst();
+        X509Certificate parsed =
+                Pem.parseCertificates(Pem.encode(server.certificate())).getFirst();
 
         assertThat(parsed).isEqualTo(server.certificate());
         assertThat(SubjectAltNames.fromCertificate(parsed)).containsExactly("10.0.0.5", "alpha", "fe80:0:0:0:0:0:0:1");
@@ -51,13 +57,15 @@ class CertificateIssuerTest {
         assertThat(KeyType.configNameOf(parsed.getPublicKey())).isEqualTo(type.configName());
         validatePath(parsed, root);
         validatePath(client.certificate(), root);
-        assertThat(CaCertificate.keyMatches(Pem.parsePrivateKey(server.keyPem()), parsed)).isTrue();
+        assertThat(CaCertificate.keyMatches(Pem.parsePrivateKey(server.keyPem()), parsed))
+                .isTrue();
     }
 
     @Test
     void a_peer_certificate_has_both_usages_and_does_not_outlive_its_ca() throws Exception {
         CaCertificate root = ISSUER.createCa("shop", KeyType.EC, Duration.ofDays(10));
-        IssuedCertificate peer = ISSUER.issueServer(root, "alpha", SubjectAltNames.normalize(List.of("alpha")), KeyType.EC, YEAR, true);
+        IssuedCertificate peer =
+                ISSUER.issueServer(root, "alpha", SubjectAltNames.normalize(List.of("alpha")), KeyType.EC, YEAR, true);
 
         assertThat(peer.certificate().getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
         assertThat(peer.certificate().getNotAfter())
@@ -79,10 +87,12 @@ class CertificateIssuerTest {
     void reissues_a_client_certificate_for_the_existing_key() {
         CaCertificate root = ISSUER.createCa("shop", KeyType.EC, YEAR);
         IssuedCertificate first = ISSUER.issueClient(root, "alice", KeyType.EC, YEAR);
-        IssuedCertificate second = ISSUER.issueClient(root, "alice", first.certificate().getPublicKey(), YEAR);
+        IssuedCertificate second =
+                ISSUER.issueClient(root, "alice", first.certificate().getPublicKey(), YEAR);
 
         assertThat(second.key()).isEmpty();
-        assertThat(CaCertificate.keyMatches(first.key().orElseThrow(), second.certificate())).isTrue();
+        assertThat(CaCertificate.keyMatches(first.key().orElseThrow(), second.certificate()))
+                .isTrue();
     }
 
     @Test
@@ -112,7 +122,9 @@ class CertificateIssuerTest {
         assertThat(Pem.parsePrivateKey("words before\n" + Pem.encode(root.key().orElseThrow())))
                 .isEqualTo(root.key().orElseThrow());
         assertThat(root.toString()).isEqualTo(root.certificate().getSubjectX500Principal() + " with its key");
-        assertThat(new IssuedCertificate(root.certificate(), Optional.of(root.key().orElseThrow())).toString())
+        assertThat(new IssuedCertificate(
+                                root.certificate(), Optional.of(root.key().orElseThrow()))
+                        .toString())
                 .doesNotContain("PRIVATE");
     }
 

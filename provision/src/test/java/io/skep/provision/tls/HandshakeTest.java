@@ -141,7 +141,8 @@ class HandshakeTest {
     /** Simulates an engine restart. Like the engine's step, keeps the certificate while it is valid. */
     private void restartEngine() throws Exception {
         CertificateAuthority authority = ServerCertificate.authority(context);
-        ServerCertificate server = new ServerCertificate(TLS, SubjectAltNames.normalize(List.of("localhost", "127.0.0.1")));
+        ServerCertificate server =
+                new ServerCertificate(TLS, SubjectAltNames.normalize(List.of("localhost", "127.0.0.1")));
         if (!server.status(authority, certificate, context.now()).equals(ServerCertificate.VALID)) {
             IssuedCertificate issued = server.issue(context, "alpha");
             certificate = Pem.encode(issued.certificate());
@@ -211,7 +212,9 @@ class HandshakeTest {
     private static SSLContext clientContext(Path files) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                keyManagers(Files.readString(files.resolve("cert.pem")), Pem.parsePrivateKey(Files.readString(files.resolve("key.pem")))),
+                keyManagers(
+                        Files.readString(files.resolve("cert.pem")),
+                        Pem.parsePrivateKey(Files.readString(files.resolve("key.pem")))),
                 trustManagers(Files.readString(files.resolve("ca.pem"))),
                 null);
         return context;
@@ -229,7 +232,8 @@ class HandshakeTest {
     private static javax.net.ssl.TrustManager[] trustManagers(String bundle) throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);
-        for (X509Certificate ca : Pem.parseCertificates(bundle)) { store.setCertificateEntry(ca.getSerialNumber().toString(), ca);
+        for (X509Certificate ca : Pem.parseCertificates(bundle)) {
+            store.setCertificateEntry(ca.getSerialNumber().toString(), ca);
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);

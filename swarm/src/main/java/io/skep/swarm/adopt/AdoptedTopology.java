@@ -17,17 +17,18 @@ public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hostIds
 
     /** Returns the formatted contents of the file. */
     public String render() {
-        HclBlockWriter writer =
-                new HclBlockWriter(live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
+        HclBlockWriter writer = new HclBlockWriter(
+                live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
         StringBuilder text = new StringBuilder(
                 live.swarm().map(swarm -> writer.block(swarm, false)).orElse(""));
         live.objects().forEach(resource -> text.append('\n').append(writer.block(resource, true)));
         hostIds.forEach((address, id) -> text.append(importBlock(address.toString(), id)));
         live.swarm().ifPresent(swarm -> text.append(importBlock(swarm.address().kind(), swarm.id())));
         live.hostBlocks()
-                .forEach((_, hostBlocks) ->
-                        hostBlocks.forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id()))));
-        live.objects().forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id())));
+                .forEach((_, hostBlocks) -> hostBlocks.forEach(
+                        resource -> text.append(importBlock(resource.address().toString(), resource.id()))));
+        live.objects()
+                .forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id())));
         return GeneratedHcl.format("adopted.hcl", text.toString());
     }
 

@@ -73,7 +73,8 @@ public record HclBlockWriter(Set<Address> declared) {
             return items.stream().map(item -> renderValue(element, item)).collect(Collectors.joining(", ", "[", "]"));
         } else if (value instanceof Entries entries && entries.entries().size() > 1) {
             return entries.entries().entrySet().stream()
-                    .map(entry -> ValuePrinter.printKey(entry.getKey()) + " = " + ValuePrinter.print(entry.getValue()) + "\n")
+                    .map(entry ->
+                            ValuePrinter.printKey(entry.getKey()) + " = " + ValuePrinter.print(entry.getValue()) + "\n")
                     .collect(Collectors.joining("", "{\n", "}"));
         } else if (value instanceof Text(String text) && needsHeredoc(text)) {
             return "<<EOT\n" + text.replace("${", "$${").replace("%{", "%%{") + "EOT";

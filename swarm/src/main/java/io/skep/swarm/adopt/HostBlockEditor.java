@@ -45,7 +45,9 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
             }
         }
         if (!byName.isEmpty()) {
-            throw new UserError("host." + byName.firstKey() + " is not declared in a *.hcl file in the topology directory. " + "`skep adopt` can only edit host blocks in those files.");
+            throw new UserError(
+                    "host." + byName.firstKey() + " is not declared in a *.hcl file in the topology directory. "
+                            + "`skep adopt` can only edit host blocks in those files.");
         }
         return changed;
     }
@@ -56,7 +58,11 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
         for (Map.Entry<Address, List<AdoptedResource>> host : blocks.entrySet()) {
             List<AdoptedResource> previous = byName.putIfAbsent(host.getKey().name(), host.getValue());
             if (previous != null && !bodies(previous).equals(bodies(host.getValue()))) {
-                throw new UserError("The instances of host." + host.getKey().name() + " have different node settings: " + previous.getFirst().address() + " and " + host.getValue().getFirst().address() + " differ in role, labels, availability or legacy swarm. " + "Declare a separate host block for each kind of node.");
+                throw new UserError("The instances of host." + host.getKey().name() + " have different node settings: "
+                        + previous.getFirst().address() + " and "
+                        + host.getValue().getFirst().address()
+                        + " differ in role, labels, availability or legacy swarm. "
+                        + "Declare a separate host block for each kind of node.");
             }
         }
         return byName;
@@ -71,8 +77,8 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
     }
 
     private static String editFile(SourceFile file, SortedMap<String, List<AdoptedResource>> byName) {
-        List<Block> hosts =
-                new ArrayList<>(HclSyntax.parseHcl(file, new Diagnostics()).body().blocks("host"));
+        List<Block> hosts = new ArrayList<>(
+                HclSyntax.parseHcl(file, new Diagnostics()).body().blocks("host"));
         hosts.sort(Comparator.comparingInt((Block block) -> block.range().end().offset())
                 .reversed());
         StringBuilder text = new StringBuilder(file.text());
@@ -85,8 +91,9 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
                         new StringBuilder(host.body().blocks("engine").isEmpty() ? "\nengine {}\n" : "");
                 blocks.stream()
                         .filter(each -> host.body().blocks(blockType(each)).isEmpty())
-                        .forEach(each ->
-                                addition.append('\n').append(blockType(each)).append(WRITER.bodyWithBraces(each.schema(), each.body())));
+                        .forEach(each -> addition.append('\n')
+                                .append(blockType(each))
+                                .append(WRITER.bodyWithBraces(each.schema(), each.body())));
                 int brace = host.range().end().offset() - 1;
                 boolean braceOnOwnLine = text.charAt(brace - 1) == '\n';
                 text.insert(brace, (braceOnOwnLine || addition.isEmpty() ? "" : "\n") + addition);

@@ -56,12 +56,14 @@ public final class LiveSwarmReader {
      * @throws UserError if no reachable host is a manager or in a legacy swarm, or if the managers belong to different
      *     swarms
      */
-    public static LiveSwarm of(ReadContext context, Collection<Address> hosts) throws RemoteException, InterruptedException {
+    public static LiveSwarm of(ReadContext context, Collection<Address> hosts)
+            throws RemoteException, InterruptedException {
         LiveSwarmReader reader = new LiveSwarmReader(context);
         for (Address host : hosts) {
             reader.queryHost(host);
         }
-        SortedMap<Address, AdoptedResource> legacy = LegacyImporter.discover(context, reader.reachableHosts, reader.skipped);
+        SortedMap<Address, AdoptedResource> legacy =
+                LegacyImporter.discover(context, reader.reachableHosts, reader.skipped);
         return reader.manager.isEmpty() && !legacy.isEmpty() ? reader.legacyOnly(legacy) : reader.readSwarm(legacy);
     }
 
@@ -80,9 +82,12 @@ public final class LiveSwarmReader {
                 skipped.add(host + " is a manager of a swarm that has no leader, so it cannot report the swarm's ID");
                 return;
             }
-            Optional<String> otherClusterId = membership.map(Membership::clusterId).filter(id -> !id.equals(reported.clusterId()));
+            Optional<String> otherClusterId =
+                    membership.map(Membership::clusterId).filter(id -> !id.equals(reported.clusterId()));
             if (otherClusterId.isPresent()) {
-                throw new UserError(host + " manages swarm " + reported.clusterId() + ", but another host manages swarm " + otherClusterId.get() + ". A topology has only one swarm. Omit the hosts of one of them");
+                throw new UserError(host + " manages swarm " + reported.clusterId()
+                        + ", but another host manages swarm " + otherClusterId.get()
+                        + ". A topology has only one swarm. Omit the hosts of one of them");
             }
             manager = manager.or(() -> Optional.of(engine));
             membership = membership.or(() -> Optional.of(reported));
@@ -95,15 +100,18 @@ public final class LiveSwarmReader {
         return new LiveSwarm(Optional.empty(), new TreeMap<>(), legacy, List.of(), List.of(), List.copyOf(skipped));
     }
 
-    private LiveSwarm readSwarm(SortedMap<Address, AdoptedResource> legacy) throws RemoteException, InterruptedException {
+    private LiveSwarm readSwarm(SortedMap<Address, AdoptedResource> legacy)
+            throws RemoteException, InterruptedException {
         EngineReader engine = manager.orElseThrow(() -> new UserError(
-                "None of the hosts is a swarm manager" + (skipped.isEmpty() ? "" : ": " + String.join("; ", skipped)) + ". Specify a host on which `docker node ls` succeeds"));
+                "None of the hosts is a swarm manager" + (skipped.isEmpty() ? "" : ": " + String.join("; ", skipped))
+                        + ". Specify a host on which `docker node ls` succeeds"));
         TreeMap<Address, AdoptedResource> nodes = new TreeMap<>();
         List<SwarmMember> members = new ArrayList<>();
         for (ObjectNode node : NodeImporter.list(engine)) {
             Optional<Address> host = Optional.ofNullable(hosts.get(NodeImporter.id(node)));
             host.ifPresent(address -> nodes.put(address, NodeImporter.of(node, address)));
-            members.add(new SwarmMember(NodeImporter.hostname(node), NodeImporter.address(node), NodeImporter.id(node), host));
+            members.add(new SwarmMember(
+                    NodeImporter.hostname(node), NodeImporter.address(node), NodeImporter.id(node), host));
         }
         List<AdoptedResource> objects = readObjects(engine);
         skipClusterVolumes(engine);
@@ -169,7 +177,8 @@ public final class LiveSwarmReader {
     /** Returns whether the object can be adopted. If it cannot, records why it is skipped. */
     private boolean checkAdoptable(String kind, String name, JsonNode labels) {
         if (!OwnerLabels.hasNoOwner(labels)) {
-            skipped.add(kind + " " + name + " belongs to another skep topology (" + OwnerLabels.unmanagedReason(labels, context.ownership()).orElse("ours") + ")");
+            skipped.add(kind + " " + name + " belongs to another skep topology ("
+                    + OwnerLabels.unmanagedReason(labels, context.ownership()).orElse("ours") + ")");
             return false;
         } else if (!ValuePrinter.isIdentifier(name)
                 || !ObjectNames.dockerName(Address.of(kind, name)).equals(name)) {

@@ -72,7 +72,9 @@ public record DissolveSwarm(Address address) implements Step {
         int serviceCount = engine.list(ApiPath.to("/services")).size();
         if (nodeCount > 1 || serviceCount > 0) {
             throw new RemoteException(
-                    "Cannot dissolve the swarm on " + ObjectNames.displayName(host) + ": it still has " + nodeCount + " nodes and " + serviceCount + " services. Remove them first with `docker node rm` and `docker service rm`",
+                    "Cannot dissolve the swarm on " + ObjectNames.displayName(host) + ": it still has " + nodeCount
+                            + " nodes and " + serviceCount
+                            + " services. Remove them first with `docker node rm` and `docker service rm`",
                     false);
         }
         engine.post(ApiPath.to("/swarm/leave").with("force", "true"));

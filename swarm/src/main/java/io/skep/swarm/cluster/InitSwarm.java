@@ -25,7 +25,11 @@ import java.util.Optional;
  * @param spec the spec of the swarm
  * @param nodeSpec the addresses from the first manager's spec, if it sets any
  */
-public record InitSwarm(Address address, Address host, Entries spec, @JsonProperty("node") Entries nodeSpec) implements Step {
+public record InitSwarm(
+        Address address,
+        Address host,
+        Entries spec,
+        @JsonProperty("node") Entries nodeSpec) implements Step {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
 
@@ -58,7 +62,9 @@ public record InitSwarm(Address address, Address host, Entries spec, @JsonProper
                 LEADER_TIMEOUT,
                 ObjectNames.displayName(host) + ": the new swarm did not elect a leader",
                 () -> Optional.of(Membership.of(engine))
-                        .filter(current -> current.manager() && !current.isLeaderless() && !SwarmCa.isRotating(current.cluster())));
+                        .filter(current -> current.manager()
+                                && !current.isLeaderless()
+                                && !SwarmCa.isRotating(current.cluster())));
         Optional<String> foreignReason =
                 OwnerLabels.unmanagedReason(membership.cluster().path("Spec").path("Labels"), context.ownership());
         if (foreignReason.isPresent()) {
@@ -69,7 +75,8 @@ public record InitSwarm(Address address, Address host, Entries spec, @JsonProper
 
     private RemoteException alreadyInSwarm(String reason) {
         return new RemoteException(
-                ObjectNames.displayName(host) + " " + reason.strip() + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
+                ObjectNames.displayName(host) + " " + reason.strip()
+                        + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
                 false);
     }
 }

@@ -34,7 +34,10 @@ final class PoolRoutes {
                 if (route.isPresent()
                         && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
                     throw new RemoteException(
-                            ObjectNames.displayName(host) + ": default_addr_pool " + pool + " overlaps the host's route to " + destination + " (" + line.strip() + "). Nodes would no longer reach that network, and the pool cannot" + " be changed after the swarm is initialized. Choose another pool",
+                            ObjectNames.displayName(host) + ": default_addr_pool " + pool
+                                    + " overlaps the host's route to " + destination + " (" + line.strip()
+                                    + "). Nodes would no longer reach that network, and the pool cannot"
+                                    + " be changed after the swarm is initialized. Choose another pool",
                             false);
                 }
             }

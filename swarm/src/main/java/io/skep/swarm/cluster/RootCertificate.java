@@ -23,9 +23,11 @@ final class RootCertificate {
             Collection<? extends Certificate> certificates = CertificateFactory.getInstance("X.509")
                     .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
             if (certificates.size() != 1) {
-                return Optional.of("must contain exactly one certificate, but it contains " + certificates.size() + ".");
+                return Optional.of(
+                        "must contain exactly one certificate, but it contains " + certificates.size() + ".");
             }
-            boolean isCa = certificates.iterator().next() instanceof X509Certificate certificate && certificate.getBasicConstraints() >= 0;
+            boolean isCa = certificates.iterator().next() instanceof X509Certificate certificate
+                    && certificate.getBasicConstraints() >= 0;
             return isCa ? Optional.empty() : Optional.of("is not a CA certificate (CA:TRUE).");
         } catch (CertificateException e) {
             return Optional.of("is not a PEM-encoded certificate.");

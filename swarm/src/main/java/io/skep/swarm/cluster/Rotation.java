@@ -47,7 +47,8 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     static void writeLabels(ObjectNode labels, Entries desired) {
         for (String name : NAMES) {
             requestedValue(desired, name)
-                    .ifPresentOrElse(value -> labels.put(LABEL_PREFIX + name, value), () -> labels.remove(LABEL_PREFIX + name));
+                    .ifPresentOrElse(
+                            value -> labels.put(LABEL_PREFIX + name, value), () -> labels.remove(LABEL_PREFIX + name));
         }
     }
 

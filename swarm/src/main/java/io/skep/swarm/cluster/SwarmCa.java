@@ -107,7 +107,9 @@ final class SwarmCa {
                 throw timeout;
             }
             throw new RemoteException(
-                    timeout.getMessage() + ": " + String.join(", ", downNodes) + " is down. Bring it back online or remove it," + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
+                    timeout.getMessage() + ": " + String.join(", ", downNodes)
+                            + " is down. Bring it back online or remove it,"
+                            + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
                     true,
                     timeout);
         }
@@ -127,7 +129,6 @@ final class SwarmCa {
         }
         return Optional.empty();
     }
-
 
     /** Returns whether two PEM texts are equal, ignoring whitespace and line breaks. */
     private static boolean isSamePem(String first, String second) {

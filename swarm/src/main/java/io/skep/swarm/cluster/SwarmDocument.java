@@ -45,7 +45,9 @@ final class SwarmDocument {
                 }
             }
         }
-        return removedBlocks.isEmpty() ? removals : removals.with(REMOVED_BLOCKS_KEY, Values.texts(List.copyOf(removedBlocks)));
+        return removedBlocks.isEmpty()
+                ? removals
+                : removals.with(REMOVED_BLOCKS_KEY, Values.texts(List.copyOf(removedBlocks)));
     }
 
     /** Returns the body of {@code POST /swarm/init}. */

@@ -24,8 +24,10 @@ public final class SwarmImporter {
 
     /** Returns the swarm resource for the settings that a manager reports. */
     public static AdoptedResource of(Membership manager) {
-        RefreshTarget emptyTarget = new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
-        Entries observed = SwarmDocument.observedValues(manager.cluster(), emptyTarget).with("rotate", Value.NOTHING);
+        RefreshTarget emptyTarget =
+                new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
+        Entries observed =
+                SwarmDocument.observedValues(manager.cluster(), emptyTarget).with("rotate", Value.NOTHING);
         Entries body = new NonDefaultValues(defaults()).filter(SwarmSchema.SCHEMA, observed);
         List<String> unsupported = UnsupportedFields.fields(
                 manager.cluster().path("Spec"),

@@ -52,7 +52,8 @@ final class SwarmSchema {
                             Rotation.AFTER_JOIN,
                             new Type.Bool(),
                             "Whether to rotate the join tokens after each apply that joins nodes."))
-            .withAttributes(SwarmSetting.ALL.stream().map(SwarmSetting::attribute).toList())
+            .withAttributes(
+                    SwarmSetting.ALL.stream().map(SwarmSetting::attribute).toList())
             .withBlock("external_ca", false, true, EXTERNAL_CA)
             .withBlock("ca", false, false, CA)
             .withBlock("rotate", false, false, ROTATE)

@@ -126,7 +126,8 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
         }
     }
 
-    private static SwarmSetting number(String name, String description, String section, String field, long defaultValue) {
+    private static SwarmSetting number(
+            String name, String description, String section, String field, long defaultValue) {
         return new SwarmSetting(optional(name, INTEGER, description), section, field, Values.number(defaultValue));
     }
 }

@@ -126,7 +126,8 @@ public final class SwarmType implements ResourceType {
                 Membership membership = Membership.of(HostEngines.reader(context, host));
                 JsonNode labels = membership.cluster().path("Spec").path("Labels");
                 if (membership.manager()
-                        && OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty()) {
+                        && OwnerLabels.unmanagedReason(labels, context.ownership())
+                                .isEmpty()) {
                     return observe(context, target, host, membership);
                 }
             } catch (RemoteException e) {
@@ -157,7 +158,8 @@ public final class SwarmType implements ResourceType {
                 Cluster.ID,
                 membership.clusterId());
         if (foreignReason.isPresent()) {
-            return new Observed.Foreign("the swarm that " + host + " manages is not owned by this state: " + foreignReason.get());
+            return new Observed.Foreign(
+                    "the swarm that " + host + " manages is not owned by this state: " + foreignReason.get());
         }
         Entries outputs = OwnerLabels.keepImportedFlag(target.outputs(), Cluster.outputs(membership, host));
         Optional<String> firstManagerHost = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
@@ -170,22 +172,28 @@ public final class SwarmType implements ResourceType {
 
     /** Imports a manually created swarm by its ID from any host that is one of its managers. */
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         List<String> connectionErrors = new ArrayList<>();
         for (Address host : context.outputs("host").keySet()) {
             try {
                 Membership membership = Membership.of(HostEngines.reader(context, host));
                 if (membership.manager() && membership.clusterId().equals(id)) {
-                    Entries outputs =
-                            Entries.NONE.with(Cluster.ID, Values.text(id)).with(OwnerLabels.IMPORTED, Values.bool(true));
-                    RefreshTarget importTarget = new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
+                    Entries outputs = Entries.NONE
+                            .with(Cluster.ID, Values.text(id))
+                            .with(OwnerLabels.IMPORTED, Values.bool(true));
+                    RefreshTarget importTarget =
+                            new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
                     return Optional.of(observe(context, importTarget, host, membership));
                 }
             } catch (RemoteException e) {
                 connectionErrors.add(ErrorText.of(e));
             }
         }
-        return Optional.of(connectionErrors.isEmpty() ? new Observed.Absent() : new Observed.Unreachable(String.join("; ", connectionErrors)));
+        return Optional.of(
+                connectionErrors.isEmpty()
+                        ? new Observed.Absent()
+                        : new Observed.Unreachable(String.join("; ", connectionErrors)));
     }
 
     @Override
@@ -206,7 +214,8 @@ public final class SwarmType implements ResourceType {
      */
     private static List<Step> createSteps(Address address, Entries after, PlanContext context) {
         Optional<Address> initializedOn = Cluster.initializedOn(context);
-        Optional<Address> retainedHost = initializedOn.filter(host -> context.desiredAddresses("node").contains(host.as("node")));
+        Optional<Address> retainedHost =
+                initializedOn.filter(host -> context.desiredAddresses("node").contains(host.as("node")));
         Address firstHost = retainedHost.orElseGet(() -> firstManager(context));
         List<Step> steps = new ArrayList<>();
         if (initializedOn.isPresent() && retainedHost.isEmpty()) {
@@ -243,7 +252,8 @@ public final class SwarmType implements ResourceType {
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         Map<String, Class<? extends Step>> stepTypes = new TreeMap<>(operationSteps);
-        stepTypes.putAll(Map.of("InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", DissolveSwarm.class));
+        stepTypes.putAll(Map.of(
+                "InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", DissolveSwarm.class));
         return stepTypes;
     }
 }

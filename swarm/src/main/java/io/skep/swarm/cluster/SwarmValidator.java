@@ -41,7 +41,8 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
         checkRotation();
         Values.longOf(Values.entriesOf(body, UpgradePolicy.BLOCK), "batch")
                 .filter(batch -> batch < 1 || batch > 10_000)
-                .ifPresent(batch -> report("upgrade.batch", "upgrade.batch must be between 1 and 10000, but it is " + batch + "."));
+                .ifPresent(batch ->
+                        report("upgrade.batch", "upgrade.batch must be between 1 and 10000, but it is " + batch + "."));
     }
 
     private void checkTicks() {
@@ -51,7 +52,8 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
                 .filter(election -> election <= heartbeat)
                 .ifPresent(election -> report(
                         "election_tick",
-                        "election_tick (" + election + ") must be greater than heartbeat_tick (" + heartbeat + "). Otherwise the managers would elect a new leader between two heartbeats."));
+                        "election_tick (" + election + ") must be greater than heartbeat_tick (" + heartbeat
+                                + "). Otherwise the managers would elect a new leader between two heartbeats."));
     }
 
     private void checkPools() {
@@ -66,7 +68,8 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
             if (size < range.get().prefixLength()) {
                 report(
                         body.get(SUBNET) instanceof Value.Nothing ? POOL : SUBNET,
-                        "subnets of size " + size + " do not fit into " + text + ". subnet_size must be between " + range.get().prefixLength() + " and 29.");
+                        "subnets of size " + size + " do not fit into " + text + ". subnet_size must be between "
+                                + range.get().prefixLength() + " and 29.");
             }
             if (earlierPools.stream().anyMatch(range.get()::overlaps)) {
                 report(POOL, "\"" + text + "\" in " + POOL + " overlaps an earlier pool.");
@@ -80,14 +83,18 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
         if (caBlock.get("key") instanceof Value.Text) {
             report(
                     "ca.key",
-                    "ca.key would be stored in plain text in every plan and state. Set it from a sensitive variable, or use" + " sensitive(file(\"...\")).");
+                    "ca.key would be stored in plain text in every plan and state. Set it from a sensitive variable, or use"
+                            + " sensitive(file(\"...\")).");
         }
         if (caBlock.get("certificate") instanceof Value.Text(String pem)) {
-            RootCertificate.findProblem(pem).ifPresent(problem -> report("ca.certificate", "ca.certificate " + problem));
+            RootCertificate.findProblem(pem)
+                    .ifPresent(problem -> report("ca.certificate", "ca.certificate " + problem));
         }
         boolean hasExternalCa = !Values.itemsOf(body, "external_ca").isEmpty();
         if (!caBlock.entries().isEmpty() && caBlock.get("key") instanceof Value.Nothing && !hasExternalCa) {
-            report("ca", "ca has no key, so the swarm could not sign certificates. Set ca.key, or add an external_ca block.");
+            report(
+                    "ca",
+                    "ca has no key, so the swarm could not sign certificates. Set ca.key, or add an external_ca block.");
         }
         for (Value each : Values.itemsOf(body, "external_ca")) {
             if (each instanceof Entries externalCa
@@ -102,11 +109,15 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
         Entries rotate = Values.entriesOf(body, "rotate");
         if (!(rotate.get(Rotation.ROOT_CA) instanceof Value.Nothing)
                 && !Values.entriesOf(body, "ca").entries().isEmpty()) {
-            report("rotate.ca", "rotate.ca applies only to a swarm that generates its own root certificate. Change the ca block instead.");
+            report(
+                    "rotate.ca",
+                    "rotate.ca applies only to a swarm that generates its own root certificate. Change the ca block instead.");
         }
         if (!(rotate.get(Rotation.UNLOCK_KEY) instanceof Value.Nothing)
                 && !Values.boolOf(body, Autolock.SETTING).orElse(false)) {
-            report("rotate.unlock_key", "rotate.unlock_key requires autolock = true. Without autolock, the swarm has no unlock key.");
+            report(
+                    "rotate.unlock_key",
+                    "rotate.unlock_key requires autolock = true. Without autolock, the swarm has no unlock key.");
         }
     }
 
@@ -115,7 +126,9 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
                 .filter(number -> number < min || number > max)
                 .ifPresent(number -> report(
                         name,
-                        name + " must be " + (max == Integer.MAX_VALUE ? "at least " + min : "between " + min + " and " + max) + ", but it is " + number + "."));
+                        name + " must be "
+                                + (max == Integer.MAX_VALUE ? "at least " + min : "between " + min + " and " + max)
+                                + ", but it is " + number + "."));
     }
 
     private void report(String path, String message) {

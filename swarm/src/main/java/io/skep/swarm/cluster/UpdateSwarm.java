@@ -16,7 +16,10 @@ import tools.jackson.databind.JsonNode;
  *
  * @param removals the labels and blocks to remove, and the settings to reset to the engine's defaults
  */
-public record UpdateSwarm(Address address, Entries spec, @JsonProperty("dropped") Entries removals) implements Step {
+public record UpdateSwarm(
+        Address address,
+        Entries spec,
+        @JsonProperty("dropped") Entries removals) implements Step {
 
     private static final ApiPath SWARM = ApiPath.to("/swarm");
 

@@ -36,14 +36,21 @@ public final class ComposeFiles {
      * @param referencedAt the location that references the files
      */
     public Mapping load(List<String> paths, ComposeVariables variables, SourceRange referencedAt) {
-        return ComposeMerger.resolveTags(load(paths, FilePaths.directoryOf(paths.getFirst()), variables, referencedAt, List.of()));
+        return ComposeMerger.resolveTags(
+                load(paths, FilePaths.directoryOf(paths.getFirst()), variables, referencedAt, List.of()));
     }
 
-    private Mapping load(List<String> paths, String directory, ComposeVariables variables, SourceRange referencedAt, List<String> chain) {
+    private Mapping load(
+            List<String> paths,
+            String directory,
+            ComposeVariables variables,
+            SourceRange referencedAt,
+            List<String> chain) {
         Mapping model = new Mapping(Map.of(), referencedAt);
         for (String path : paths) {
             if (chain.contains(path)) {
-                reader.diagnostics().error("Circular include", path + " includes itself, directly or indirectly.", referencedAt);
+                reader.diagnostics()
+                        .error("Circular include", path + " includes itself, directly or indirectly.", referencedAt);
                 continue;
             }
             fileCount++;
@@ -82,7 +89,8 @@ public final class ComposeFiles {
         return resolved;
     }
 
-    private Mapping resolveIncludes(YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
+    private Mapping resolveIncludes(
+            YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
         Mapping options = include instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Map.of("path", new Entry(include.range(), include)), include.range());
@@ -92,12 +100,15 @@ public final class ComposeFiles {
                 .map(resolver::rebase)
                 .toList();
         if (paths.isEmpty()) {
-            reader.diagnostics().error("Missing include path", "An include must specify a file in \"path\".", include.range());
+            reader.diagnostics()
+                    .error("Missing include path", "An include must specify a file in \"path\".", include.range());
             return new Mapping(Map.of(), include.range());
         }
-        String projectDirectory = options.text("project_directory").map(resolver::rebase).orElse(FilePaths.directoryOf(paths.getFirst()));
+        String projectDirectory =
+                options.text("project_directory").map(resolver::rebase).orElse(FilePaths.directoryOf(paths.getFirst()));
         ComposeVariables scope = options.get("env_file").isPresent()
-                ? withEnvFiles(variables, options.get("env_file").map(YamlNode::items).orElse(List.of()), resolver)
+                ? withEnvFiles(
+                        variables, options.get("env_file").map(YamlNode::items).orElse(List.of()), resolver)
                 : reader.withDotEnv(variables, projectDirectory, include.range());
         return load(paths, projectDirectory, scope, include.range(), chain);
     }

@@ -1,6 +1,5 @@
 package io.skep.swarm.compose;
 
-
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
@@ -8,13 +7,11 @@ import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +22,6 @@ import java.util.stream.Stream;
 public final class ComposeMerger {
     /** The network of services that list no networks. */
     public static final String DEFAULT_NETWORK = "default";
-
 
     private ComposeMerger() {}
 
@@ -48,7 +44,8 @@ public final class ComposeMerger {
                             key,
                             before == null || MergeRule.isDictionary(path)
                                     ? entry
-                                    : new Entry(entry.keyRange(), mergeValues(before.value(), entry.value(), childPath)));
+                                    : new Entry(
+                                            entry.keyRange(), mergeValues(before.value(), entry.value(), childPath)));
             }
         });
         return new Mapping(merged, later.range());
@@ -115,7 +112,8 @@ public final class ComposeMerger {
     private static String identity(YamlNode value) {
         return switch (value) {
             case Scalar scalar -> scalar.text();
-            case Items list -> list.items().stream().map(ComposeMerger::identity).collect(Collectors.joining("\0", "[", "]"));
+            case Items list ->
+                list.items().stream().map(ComposeMerger::identity).collect(Collectors.joining("\0", "[", "]"));
             case Mapping mapping ->
                 mapping.entries().entrySet().stream()
                         .map(each ->
@@ -212,13 +210,17 @@ public final class ComposeMerger {
      * network_mode} gets the default network.
      */
     public static SequencedMap<String, Entry> networks(Mapping service) {
-        Mapping listed = service.get("networks").map(ComposeMerger::namesToMapping).orElse(null) instanceof Mapping mapping
-                ? mapping
-                : new Mapping(Map.of(), service.range());
-        boolean usesDefault = listed.entries().isEmpty() && service.text("network_mode").isEmpty();
+        Mapping listed =
+                service.get("networks").map(ComposeMerger::namesToMapping).orElse(null) instanceof Mapping mapping
+                        ? mapping
+                        : new Mapping(Map.of(), service.range());
+        boolean usesDefault =
+                listed.entries().isEmpty() && service.text("network_mode").isEmpty();
         return usesDefault
                 ? new Mapping(
-                                Map.of(DEFAULT_NETWORK, new Entry(service.range(), new Mapping(Map.of(), service.range()))),
+                                Map.of(
+                                        DEFAULT_NETWORK,
+                                        new Entry(service.range(), new Mapping(Map.of(), service.range()))),
                                 service.range())
                         .entries()
                 : listed.entries();

@@ -61,7 +61,8 @@ public final class ComposeReader {
         try {
             SourceFile file = files.document(path);
             return ComposeYamlReader.read(file, diagnostics)
-                    .map(parsed -> new ModelInterpolator(variables, reportedUnsetVariables, diagnostics, differences).interpolate(parsed))
+                    .map(parsed -> new ModelInterpolator(variables, reportedUnsetVariables, diagnostics, differences)
+                            .interpolate(parsed))
                     .map(new FilePaths(directory)::rebase);
         } catch (IOException e) {
             reportUnreadable(path, e, location);
@@ -177,11 +178,13 @@ public final class ComposeReader {
      * precedence.
      */
     public ComposeVariables withDotEnv(ComposeVariables variables, String directory, SourceRange location) {
-        return variables.withFallback(readFileVariables(new FilePaths(directory).rebase(".env"), false, variables, location));
+        return variables.withFallback(
+                readFileVariables(new FilePaths(directory).rebase(".env"), false, variables, location));
     }
 
     /** Reads the variables of an env file, each with the information needed to read its value again during apply. */
-    Map<String, FileVariable> readFileVariables(String path, boolean required, ComposeVariables environment, SourceRange location) {
+    Map<String, FileVariable> readFileVariables(
+            String path, boolean required, ComposeVariables environment, SourceRange location) {
         Map<String, FileVariable> result = new TreeMap<>();
         readEnvFile(path, EnvFormat.INTERPOLATION, required, environment, _ -> Optional.empty(), location)
                 .ifPresent(parsed -> readBytes(path, location).ifPresent(bytes -> {
@@ -212,7 +215,8 @@ public final class ComposeReader {
     private void reportUnreadable(String path, IOException cause, SourceRange location) {
         String detail = switch (cause) {
             case NoSuchFileException _ -> "File " + path + " does not exist.";
-            case UserFiles.InvalidEncodingException invalid -> "File " + path + " is not valid UTF-8: " + invalid.getMessage() + ".";
+            case UserFiles.InvalidEncodingException invalid ->
+                "File " + path + " is not valid UTF-8: " + invalid.getMessage() + ".";
             default -> "Failed to read " + path + ": " + UserFiles.reason(cause) + ".";
         };
         diagnostics.error("Cannot read file", detail, location);

@@ -94,7 +94,11 @@ public final class ComposeSchema {
             for (Error error : causes.isEmpty() && !explained ? List.of(errors.getFirst()) : causes) {
                 SourceRange location = locate(model, error);
                 if (reported.add(location)) {
-                    diagnostics.add(diagnostic(error, causes.isEmpty() ? describeAllowedTypes(errors) : describeCause(error), location, serviceKeys));
+                    diagnostics.add(diagnostic(
+                            error,
+                            causes.isEmpty() ? describeAllowedTypes(errors) : describeCause(error),
+                            location,
+                            serviceKeys));
                 }
             }
         });
@@ -146,9 +150,12 @@ public final class ComposeSchema {
             String key = String.valueOf(error.getProperty());
             Diagnostic unknown = Diagnostic.error(
                     "Unknown key",
-                    "The Compose Specification does not allow the key \"" + key + "\" here" + (path.isEmpty() ? "." : ", in " + path + "."),
+                    "The Compose Specification does not allow the key \"" + key + "\" here"
+                            + (path.isEmpty() ? "." : ", in " + path + "."),
                     location);
-            return NameSuggester.hint(key, suggestionCandidates(serviceKeys)).map(unknown::withHint).orElse(unknown);
+            return NameSuggester.hint(key, suggestionCandidates(serviceKeys))
+                    .map(unknown::withHint)
+                    .orElse(unknown);
         }
         return Diagnostic.error(
                 "Invalid Compose file", (path.isEmpty() ? "The file " : "\"" + path + "\" ") + cause + ".", location);

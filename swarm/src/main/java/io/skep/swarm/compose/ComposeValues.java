@@ -85,7 +85,9 @@ public final class ComposeValues {
     }
 
     private YamlNode normalizeNamed(YamlNode value) {
-        return value instanceof Mapping definitions ? mapValues(definitions, (_, each) -> normalizeSetting("", each)) : value;
+        return value instanceof Mapping definitions
+                ? mapValues(definitions, (_, each) -> normalizeSetting("", each))
+                : value;
     }
 
     private YamlNode normalizeSetting(String key, YamlNode value) {
@@ -102,7 +104,11 @@ public final class ComposeValues {
             case Mapping mapping when NAMED.contains(key) -> normalizeNamed(mapping);
             case Mapping mapping -> mapValues(withoutEmpty(mapping), this::normalizeSetting);
             case Items list ->
-                new Items(list.items().stream().map(item -> normalizeSetting(key, item)).toList(), list.range());
+                new Items(
+                        list.items().stream()
+                                .map(item -> normalizeSetting(key, item))
+                                .toList(),
+                        list.range());
             case Scalar scalar when BOOLEANS.contains(key) && scalar.kind() == Kind.TEXT -> toBoolean(key, scalar);
             // The spelling of a file mode decides whether it gets a warning.
             case Scalar scalar -> scalar.kind() == Kind.NUMBER && !key.equals("mode") ? toDecimal(scalar) : scalar;
@@ -112,7 +118,8 @@ public final class ComposeValues {
     private static Mapping mapValues(Mapping mapping, BiFunction<String, YamlNode, YamlNode> change) {
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         mapping.entries()
-                .forEach((key, entry) -> entries.put(key, new Entry(entry.keyRange(), change.apply(key, entry.value()))));
+                .forEach((key, entry) ->
+                        entries.put(key, new Entry(entry.keyRange(), change.apply(key, entry.value()))));
         return new Mapping(entries, mapping.range());
     }
 

@@ -211,7 +211,8 @@ public final class EnvFile {
         Function<String, Optional<String>> lookup = name -> {
             expanded.add(name);
             referencedSecret = findSecret(name).or(() -> referencedSecret);
-            return environment.apply(name)
+            return environment
+                    .apply(name)
                     .or(() -> Optional.ofNullable(variables.get(name)))
                     .or(() -> earlierVariables.apply(name));
         };

@@ -56,7 +56,10 @@ final class Extends {
         Mapping overrides = service.without(KEY);
         if (extendsChain.contains(basePath.orElse(path) + ": " + baseName)) {
             reader.diagnostics()
-                    .error("Circular extends", "The service " + baseName + " extends itself, directly or indirectly.", location);
+                    .error(
+                            "Circular extends",
+                            "The service " + baseName + " extends itself, directly or indirectly.",
+                            location);
             return overrides;
         }
         if (extendsChain.size() > MAX_DEPTH) {

@@ -49,7 +49,10 @@ public final class FilePaths {
         Mapping rebased = mapValue(service, "env_file", this::rebasePaths);
         rebased = mapValue(rebased, "label_file", this::rebasePaths);
         rebased = mapValue(rebased, "security_opt", this::rebaseSeccompProfile);
-        return mapValue(rebased, "extends", value -> value instanceof Mapping base ? mapValue(base, "file", this::rebasePath) : value);
+        return mapValue(
+                rebased,
+                "extends",
+                value -> value instanceof Mapping base ? mapValue(base, "file", this::rebasePath) : value);
     }
 
     private static Mapping mapSection(Mapping file, String key, UnaryOperator<Mapping> change) {
@@ -91,11 +94,16 @@ public final class FilePaths {
     /** Rebases the seccomp profile paths in {@code security_opt}. */
     private YamlNode rebaseSeccompProfile(YamlNode value) {
         if (value instanceof Items list) {
-            return new Items(list.items().stream().map(this::rebaseSeccompProfile).toList(), list.range(), list.mergeTag());
+            return new Items(
+                    list.items().stream().map(this::rebaseSeccompProfile).toList(), list.range(), list.mergeTag());
         }
         SecurityOption option = SecurityOption.parse(YamlNode.text(value).orElse(""));
         return value instanceof Scalar scalar && option.isProfileFile()
-                ? new Scalar(option.formatWithValue(rebase(option.value())), scalar.kind(), scalar.range(), scalar.mergeTag())
+                ? new Scalar(
+                        option.formatWithValue(rebase(option.value())),
+                        scalar.kind(),
+                        scalar.range(),
+                        scalar.mergeTag())
                 : value;
     }
 }

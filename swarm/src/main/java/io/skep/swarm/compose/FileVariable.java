@@ -31,10 +31,12 @@ record FileVariable(String path, String fileContent, String name, String text, O
                 .map(literal -> "(?m)^[ \\t]*(?:export[ \\t]+)?"
                         + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0").replace(".", "[.]") + "[ \\t]*[=:][ \\t]*"
                         + literal + "[ \\t\\r]*$")
-                .filter(pattern -> firstMatch(pattern, fileContent).filter(text::equals).isPresent())
+                .filter(pattern ->
+                        firstMatch(pattern, fileContent).filter(text::equals).isPresent())
                 .findFirst()
                 .map(pattern -> new Source(
-                        "sensitive(regex(" + ValuePrinter.quote(pattern) + ", file(" + ValuePrinter.quote(path) + "))[0])",
+                        "sensitive(regex(" + ValuePrinter.quote(pattern) + ", file(" + ValuePrinter.quote(path)
+                                + "))[0])",
                         Entries.NONE));
     }
 

@@ -52,7 +52,8 @@ final class Interpolation {
     }
 
     static InterpolationException totalLimitExceeded() {
-        return new InterpolationException("With their variables expanded, the values of a file may hold at most 32 MiB.");
+        return new InterpolationException(
+                "With their variables expanded, the values of a file may hold at most 32 MiB.");
     }
 
     /** Returns the text with its variables expanded. */
@@ -83,7 +84,8 @@ final class Interpolation {
     }
 
     /** Appends the expansion of the reference that follows a dollar sign, and returns the index after the reference. */
-    private int expandReference(String text, int index, StringBuilder result, boolean lenient) throws InterpolationException {
+    private int expandReference(String text, int index, StringBuilder result, boolean lenient)
+            throws InterpolationException {
         if (text.startsWith("$", index)) {
             result.append('$');
             return index + 1;
@@ -96,7 +98,8 @@ final class Interpolation {
                 result.append('$');
                 return index;
             }
-            throw new InterpolationException("A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.");
+            throw new InterpolationException(
+                    "A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.");
         }
         if (!braces) {
             result.append(lookup(name.group()));
@@ -113,7 +116,8 @@ final class Interpolation {
             return lookup(name);
         }
         if (!operator.lookingAt()) {
-            throw new InterpolationException("The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +.");
+            throw new InterpolationException(
+                    "The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +.");
         }
         String operand = rest.substring(operator.end());
         boolean emptyIsUnset = operator.group().length() == 2;
@@ -123,8 +127,8 @@ final class Interpolation {
             case '+' -> value.isPresent() ? interpolateLeniently(operand) : "";
             default -> {
                 if (value.isEmpty()) {
-                    throw new InterpolationException(
-                            "The variable " + name + " is required" + (operand.isEmpty() ? "." : ": " + interpolateLeniently(operand)));
+                    throw new InterpolationException("The variable " + name + " is required"
+                            + (operand.isEmpty() ? "." : ": " + interpolateLeniently(operand)));
                 }
                 yield value.get();
             }

@@ -50,8 +50,8 @@ record MergeDifferences(DeployDifferences differences) {
         for (String section : List.of("networks", "volumes", "secrets", "configs")) {
             later.mapping(section)
                     .entries()
-                    .forEach(
-                            (name, entry) -> checkDefinition(earlier.mapping(section).mapping(name), entry));
+                    .forEach((name, entry) ->
+                            checkDefinition(earlier.mapping(section).mapping(name), entry));
         }
     }
 
@@ -105,7 +105,10 @@ record MergeDifferences(DeployDifferences differences) {
                 && earlier.get("options").isEmpty()
                 && later.get("options").isPresent()
                 && ComposeMerger.hasSameDriver(earlier, later)) {
-            warn("skep applies these options", "drops them, because the earlier file has none", later.keyRange("options"));
+            warn(
+                    "skep applies these options",
+                    "drops them, because the earlier file has none",
+                    later.keyRange("options"));
         }
     }
 
@@ -134,7 +137,8 @@ record MergeDifferences(DeployDifferences differences) {
 
     /** Docker keeps one entry per source; the specification keeps one per target. */
     private void checkFileMounts(String key, Mapping earlier, Mapping later) {
-        List<YamlNode> mergedItems = ComposeMerger.merge(withOnlyKey(earlier, key), withOnlyKey(later, key), "services.service")
+        List<YamlNode> mergedItems = ComposeMerger.merge(
+                        withOnlyKey(earlier, key), withOnlyKey(later, key), "services.service")
                 .get(key)
                 .map(YamlNode::items)
                 .orElse(List.of());

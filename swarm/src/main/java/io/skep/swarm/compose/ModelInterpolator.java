@@ -31,7 +31,11 @@ public final class ModelInterpolator {
      *
      * @param reportedUnset the unset variables that have already been reported
      */
-    ModelInterpolator(ComposeVariables variables, Set<String> reportedUnset, Diagnostics diagnostics, DeployDifferences differences) {
+    ModelInterpolator(
+            ComposeVariables variables,
+            Set<String> reportedUnset,
+            Diagnostics diagnostics,
+            DeployDifferences differences) {
         this.variables = variables;
         this.reportedUnset = reportedUnset;
         this.diagnostics = diagnostics;
@@ -40,7 +44,9 @@ public final class ModelInterpolator {
 
     Mapping interpolate(Mapping mapping) {
         SequencedMap<String, Entry> expanded = new LinkedHashMap<>();
-        mapping.entries().forEach((key, entry) -> expanded.put(key, new Entry(entry.keyRange(), interpolateValue(entry.value()))));
+        mapping.entries()
+                .forEach((key, entry) ->
+                        expanded.put(key, new Entry(entry.keyRange(), interpolateValue(entry.value()))));
         Mapping result = new Mapping(expanded, mapping.range(), mapping.mergeTag());
         if (mapping.text("source").isPresent()
                 && !mapping.text("mode").equals(result.text("mode"))
@@ -56,15 +62,19 @@ public final class ModelInterpolator {
     private YamlNode interpolateValue(YamlNode value) {
         return switch (value) {
             case Mapping mapping -> interpolate(mapping);
-            case Items list -> new Items(list.items().stream().map(this::interpolateValue).toList(), list.range(), list.mergeTag());
+            case Items list ->
+                new Items(list.items().stream().map(this::interpolateValue).toList(), list.range(), list.mergeTag());
             case Scalar scalar ->
-                totalLength > Interpolation.MAX_TOTAL || scalar.text().indexOf('$') < 0 ? scalar : interpolateScalar(scalar);
+                totalLength > Interpolation.MAX_TOTAL || scalar.text().indexOf('$') < 0
+                        ? scalar
+                        : interpolateScalar(scalar);
         };
     }
 
     private Scalar interpolateScalar(Scalar scalar) {
         try {
-            String expanded = new Interpolation(name -> lookup(name, scalar.range()), name -> warnUnset(name, scalar.range()))
+            String expanded = new Interpolation(
+                            name -> lookup(name, scalar.range()), name -> warnUnset(name, scalar.range()))
                     .interpolate(scalar.text());
             totalLength += expanded.length();
             if (totalLength > Interpolation.MAX_TOTAL) {
@@ -104,9 +114,12 @@ public final class ModelInterpolator {
     public static Diagnostic sensitiveInterpolationError(String name, SourceRange location) {
         return Diagnostic.error(
                         "Sensitive variable in a string",
-                        "The variable " + name + " is sensitive. A string that interpolates it would appear in plain text in" + " every plan.",
+                        "The variable " + name
+                                + " is sensitive. A string that interpolates it would appear in plain text in"
+                                + " every plan.",
                         location)
-                .withHint("Pass it as a secret with \"environment: " + name + "\", or list it without a value under the service's environment.");
+                .withHint("Pass it as a secret with \"environment: " + name
+                        + "\", or list it without a value under the service's environment.");
     }
 
     private void warnUnset(String name, SourceRange location) {

@@ -56,7 +56,8 @@ public record PortRange(String address, Span published, Span target, String prot
             String address, String published, String target, String protocol, String mode) {
         String name = protocol.isEmpty() ? "tcp" : protocol.toLowerCase(Locale.ROOT);
         return parseSpan(published.isEmpty() ? "0" : published)
-                .flatMap(publishedSpan -> parseSpan(target).map(targetSpan -> new PortRange(address, publishedSpan, targetSpan, name, mode)));
+                .flatMap(publishedSpan -> parseSpan(target)
+                        .map(targetSpan -> new PortRange(address, publishedSpan, targetSpan, name, mode)));
     }
 
     private static String group(Matcher parts, int group) {

@@ -24,7 +24,8 @@ final class StackInterpolation {
         Matcher reference = REFERENCE.matcher(text);
         while (reference.find()) {
             String expression = reference.group(2) != null ? reference.group(2) : reference.group(3);
-            Optional<String> value = expression == null ? Optional.ofNullable(reference.group(1)) : evaluate(expression, variables);
+            Optional<String> value =
+                    expression == null ? Optional.ofNullable(reference.group(1)) : evaluate(expression, variables);
             if (value.isEmpty()) {
                 return Optional.empty();
             }

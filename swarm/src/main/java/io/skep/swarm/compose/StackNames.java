@@ -36,7 +36,8 @@ public record StackNames(Address stack) {
      * module.
      */
     public Address address(String kind, String key) {
-        String stackName = stack.name() + stack.plainKey().map(instanceKey -> "-" + instanceKey).orElse("");
+        String stackName = stack.name()
+                + stack.plainKey().map(instanceKey -> "-" + instanceKey).orElse("");
         return new Address(stack.module(), kind, stackName + "_" + key, Optional.empty());
     }
 
@@ -51,14 +52,16 @@ public record StackNames(Address stack) {
     public static Address external(String kind, String key, Mapping definition) {
         return Address.of(
                 kind,
-                definition.text("name")
+                definition
+                        .text("name")
                         .or(() -> definition.mapping("external").text("name"))
                         .orElse(key));
     }
 
     /** Returns whether a definition is {@code external}, meaning that the stack does not create the object. */
     public static boolean external(Mapping definition) {
-        return definition.get("external")
+        return definition
+                .get("external")
                 .map(value -> value instanceof Mapping
                         || YamlNode.text(value).filter("true"::equals).isPresent())
                 .orElse(false);

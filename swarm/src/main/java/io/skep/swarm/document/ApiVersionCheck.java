@@ -30,7 +30,8 @@ public final class ApiVersionCheck {
             throws RemoteException, InterruptedException {
         List<String> unsupported = findUnsupported(engine.version(), schema, spec);
         if (!unsupported.isEmpty()) {
-            throw new UserError(address + ": " + String.join("; ", unsupported) + " (" + engine.host() + "). Set a newer engine version, or remove the attribute");
+            throw new UserError(address + ": " + String.join("; ", unsupported) + " (" + engine.host()
+                    + "). Set a newer engine version, or remove the attribute");
         }
     }
 
@@ -41,14 +42,16 @@ public final class ApiVersionCheck {
         return unsupported;
     }
 
-    private static void collect(ApiVersion version, Schema schema, Entries spec, String path, List<String> unsupported) {
+    private static void collect(
+            ApiVersion version, Schema schema, Entries spec, String path, List<String> unsupported) {
         for (Attribute attribute : schema.attributes()) {
             Value value = spec.get(attribute.name());
             boolean isSet = !(value instanceof Value.Nothing) && !value.equals(attribute.otherwise());
             attribute
                     .since()
                     .filter(since -> isSet && ApiVersion.parse(since).compareTo(version) > 0)
-                    .ifPresent(since -> unsupported.add(path + attribute.name() + " requires Engine API " + since + ", but this engine supports only " + version));
+                    .ifPresent(since -> unsupported.add(path + attribute.name() + " requires Engine API " + since
+                            + ", but this engine supports only " + version));
         }
         for (Nested block : schema.blocks()) {
             String nestedPath = path + block.name() + ".";

@@ -63,6 +63,9 @@ public record ClusterBlock(
         dependencies.add(Address.of("swarm", "cluster"));
         dependencies.addAll(references.apply(block.body()));
         return List.of(new Resource(
-                block.address(), normalize.apply(block.body()), dependencies, block.range().toString()));
+                block.address(),
+                normalize.apply(block.body()),
+                dependencies,
+                block.range().toString()));
     }
 }

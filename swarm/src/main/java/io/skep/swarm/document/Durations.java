@@ -34,7 +34,8 @@ public final class Durations {
             end = matcher.end();
         }
         if (end == 0 || end != text.length()) {
-            throw new IllegalArgumentException("\"" + text + "\" is not a valid duration. Use a value such as 10s or 1m30s");
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is not a valid duration. Use a value such as 10s or 1m30s");
         }
         return Duration.ofNanos(nanos);
     }

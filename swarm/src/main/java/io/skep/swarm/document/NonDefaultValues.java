@@ -79,7 +79,8 @@ public record NonDefaultValues(Map<String, Value> engineDefaults) {
                 result = result.with(block.name(), withDefaults(block.schema(), nested));
             } else if (result.get(block.name()) instanceof Items(List<Value> items)) {
                 List<Value> bodies = items.stream()
-                        .map(item -> item instanceof Entries nested ? (Value) withDefaults(block.schema(), nested) : item)
+                        .map(item ->
+                                item instanceof Entries nested ? (Value) withDefaults(block.schema(), nested) : item)
                         .toList();
                 result = result.with(block.name(), new Items(bodies));
             }

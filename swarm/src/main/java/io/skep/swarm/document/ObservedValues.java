@@ -96,8 +96,8 @@ public final class ObservedValues {
     private static Entries entries(JsonNode node) {
         TreeMap<String, Value> entries = new TreeMap<>();
         node.properties()
-                .forEach(property ->
-                        entries.put(property.getKey(), new Text(property.getValue().asString(""))));
+                .forEach(property -> entries.put(
+                        property.getKey(), new Text(property.getValue().asString(""))));
         return new Entries(entries);
     }
 }

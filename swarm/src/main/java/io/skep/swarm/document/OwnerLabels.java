@@ -83,7 +83,8 @@ public final class OwnerLabels {
         return Optional.of(
                 lineage.isEmpty()
                         ? "it was not created by skep"
-                        : "it belongs to topology \"" + labels.path(TOPOLOGY_LABEL).asString("?") + "\" in a different state");
+                        : "it belongs to topology \""
+                                + labels.path(TOPOLOGY_LABEL).asString("?") + "\" in a different state");
     }
 
     /** Returns whether the labels contain no ownership labels of any topology. */
@@ -116,7 +117,8 @@ public final class OwnerLabels {
     public static boolean isManaged(JsonNode labels, ReadContext context, String kind, String key, String id) {
         return unmanagedReason(labels, context.ownership()).isEmpty()
                 || context.findByOutput(kind, key, id).stream()
-                        .anyMatch(address -> unmanagedReason(labels, context.ownership(), context.outputs(address), key, id)
+                        .anyMatch(address -> unmanagedReason(
+                                        labels, context.ownership(), context.outputs(address), key, id)
                                 .isEmpty());
     }
 
@@ -130,7 +132,8 @@ public final class OwnerLabels {
      * they name another kind or topology. The resource's spec is empty, because the object's other labels may have been
      * set by other tools.
      */
-    public static Optional<OwnedResource> toOwnedResource(JsonNode labels, Ownership expected, String kind, Entries outputs) {
+    public static Optional<OwnedResource> toOwnedResource(
+            JsonNode labels, Ownership expected, String kind, Entries outputs) {
         Ownership owner = new Ownership(
                 labels.path(TOPOLOGY_LABEL).asString(""),
                 labels.path(LINEAGE_LABEL).asString(""));

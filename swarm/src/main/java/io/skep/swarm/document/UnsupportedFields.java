@@ -29,7 +29,8 @@ public final class UnsupportedFields {
         unsupported.removeAll(fieldPointers(written));
         unsupported.removeAll(ignored);
         return unsupported.stream()
-                .map(pointer -> "the field " + pointer.substring(1) + " cannot be expressed in a topology and is left unchanged")
+                .map(pointer -> "the field " + pointer.substring(1)
+                        + " cannot be expressed in a topology and is left unchanged")
                 .toList();
     }
 
@@ -39,8 +40,10 @@ public final class UnsupportedFields {
      */
     public static List<String> differences(Schema schema, Entries desired, Entries observed) {
         List<String> messages = new ArrayList<>();
-        for (Difference difference : new Differ(new SecretDigest("")).differences(schema, desired, Entries.NONE, observed)) {
-            messages.add(difference.path() + " cannot be expressed exactly in a topology; the next plan will show the difference");
+        for (Difference difference :
+                new Differ(new SecretDigest("")).differences(schema, desired, Entries.NONE, observed)) {
+            messages.add(difference.path()
+                    + " cannot be expressed exactly in a topology; the next plan will show the difference");
         }
         return messages;
     }

@@ -31,7 +31,8 @@ final class ApiExchange {
     }
 
     /** Sends a request and reads the response. An interrupt or a timeout closes the stream. */
-    <T> T send(ApiRequest request, Duration timeout, ResponseHandler<T> handler) throws RemoteException, InterruptedException {
+    <T> T send(ApiRequest request, Duration timeout, ResponseHandler<T> handler)
+            throws RemoteException, InterruptedException {
         try (RemoteStream stream = connection.dial(SOCKET)) {
             if (stream.isNonBlocking()) {
                 return execute(stream, request, handler);
@@ -59,10 +60,7 @@ final class ApiExchange {
         return switch (cause) {
             case RemoteException remote -> remote;
             case IOException e ->
-                new RemoteException(
-                        host + ": Engine API request " + request + " failed: " + e.getMessage(),
-                        true,
-                        e);
+                new RemoteException(host + ": Engine API request " + request + " failed: " + e.getMessage(), true, e);
             case RuntimeException unchecked -> throw unchecked;
             case Error error -> throw error;
             default -> throw new IllegalStateException(cause);

@@ -96,7 +96,8 @@ public final class EngineApi extends EngineReader {
      * Updates a spec with a patch that also receives the whole object. An object that matches {@code forceSend} is sent
      * even if it is unchanged.
      */
-    public boolean updateSpec(ApiPath readPath, ApiPath writePath, BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> forceSend)
+    public boolean updateSpec(
+            ApiPath readPath, ApiPath writePath, BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> forceSend)
             throws RemoteException, InterruptedException {
         return updateSpec(readPath, writePath, patch, forceSend, RegistryAuth.NONE);
     }
@@ -112,7 +113,8 @@ public final class EngineApi extends EngineReader {
         for (int attempt = 1; ; attempt++) {
             ObjectNode current = getObject(readPath);
             JsonNode spec = current.path("Spec");
-            ObjectNode desired = patch.apply(current, spec.isObject() ? (ObjectNode) spec.deepCopy() : EngineJson.object());
+            ObjectNode desired =
+                    patch.apply(current, spec.isObject() ? (ObjectNode) spec.deepCopy() : EngineJson.object());
             if (EngineJson.isEquivalent(desired, spec) && !forceSend.test(current)) {
                 return false;
             }

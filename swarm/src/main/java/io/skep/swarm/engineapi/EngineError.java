@@ -27,7 +27,9 @@ public final class EngineError extends RemoteException {
      * without the body.
      */
     public EngineError(String host, String request, int status, String engineMessage) {
-        super(host + ": " + engineMessage + " (" + request + " returned " + status + ")", isTransient(status, engineMessage));
+        super(
+                host + ": " + engineMessage + " (" + request + " returned " + status + ")",
+                isTransient(status, engineMessage));
         this.status = status;
         this.engineMessage = engineMessage;
     }

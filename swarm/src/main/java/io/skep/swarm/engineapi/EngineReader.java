@@ -199,7 +199,8 @@ public class EngineReader {
                 ApiVersion.parse(head.header("api-version").orElse("1.24")).negotiated();
         if (version.compareTo(ApiVersion.OLDEST) < 0) {
             throw new RemoteException(
-                    host + ": the engine supports API " + version + ", but skep requires at least " + ApiVersion.OLDEST + " (Docker Engine 19.03). Set a newer engine version",
+                    host + ": the engine supports API " + version + ", but skep requires at least " + ApiVersion.OLDEST
+                            + " (Docker Engine 19.03). Set a newer engine version",
                     false);
         }
         return version;
@@ -243,7 +244,9 @@ public class EngineReader {
 
     private static String nextLine(InputStream body) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int nextByte = body.read(); nextByte >= 0 && (nextByte != '\n' || line.size() == 0); nextByte = body.read()) {
+        for (int nextByte = body.read();
+                nextByte >= 0 && (nextByte != '\n' || line.size() == 0);
+                nextByte = body.read()) {
             if (nextByte > ' ' || line.size() > 0) {
                 line.write(nextByte);
             }

@@ -12,7 +12,8 @@ import java.util.function.BiConsumer;
  */
 public final class LineAssembler implements MultiplexedStream.FrameListener {
 
-    private final Map<MultiplexedStream.Channel, ByteArrayOutputStream> buffers = new EnumMap<>(MultiplexedStream.Channel.class);
+    private final Map<MultiplexedStream.Channel, ByteArrayOutputStream> buffers =
+            new EnumMap<>(MultiplexedStream.Channel.class);
     private final BiConsumer<MultiplexedStream.Channel, String> lines;
 
     /**

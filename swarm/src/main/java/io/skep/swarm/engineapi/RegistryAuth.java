@@ -24,10 +24,12 @@ public final class RegistryAuth {
     /** Encodes the credentials for a registry server. */
     public static RegistryAuth of(String server, RegistryCredentials credentials) {
         ObjectNode document = EngineJson.object().put("serveraddress", server);
-        credentials.revealToken()
+        credentials
+                .revealToken()
                 .ifPresentOrElse(
                         token -> document.put("identitytoken", token),
-                        () -> document.put("username", credentials.user()).put("password", credentials.revealPassword()));
+                        () -> document.put("username", credentials.user())
+                                .put("password", credentials.revealPassword()));
         byte[] json = EngineJson.write(document).getBytes(StandardCharsets.UTF_8);
         return new RegistryAuth(Optional.of(Base64.getUrlEncoder().encodeToString(json)));
     }

@@ -43,7 +43,8 @@ final class FakeCluster {
     /** Merges the overrides into the default spec, as the engine does once when it initializes a swarm. */
     private static void merge(ObjectNode target, JsonNode overrides) {
         overrides.properties().forEach(entry -> {
-            if (entry.getValue() instanceof ObjectNode inner && target.get(entry.getKey()) instanceof ObjectNode existing) {
+            if (entry.getValue() instanceof ObjectNode inner
+                    && target.get(entry.getKey()) instanceof ObjectNode existing) {
                 merge(existing, inner);
             } else {
                 target.set(entry.getKey(), entry.getValue().deepCopy());
@@ -73,23 +74,29 @@ final class FakeCluster {
     ObjectNode description(boolean includeTokens) {
         ObjectNode description = EngineJson.object().put("ID", id);
         description.set(
-                "Version", EngineJson.object().put("Index", generatedState().path("Version").asInt(1)));
+                "Version",
+                EngineJson.object()
+                        .put("Index", generatedState().path("Version").asInt(1)));
         description.set("Spec", document.path("Spec").deepCopy());
         description.set(
-                "TLSInfo", EngineJson.object().put("TrustRoot", generatedState().path("Root").asString("")));
+                "TLSInfo",
+                EngineJson.object()
+                        .put("TrustRoot", generatedState().path("Root").asString("")));
         description.put("RootRotationInProgress", isRotating());
         description.set("DefaultAddrPool", document.path("DefaultAddrPool"));
         description.put("SubnetSize", document.path("SubnetSize").asInt(24));
         description.put("DataPathPort", document.path("DataPathPort").asInt(4789));
         if (includeTokens) {
             description.set(
-                    "JoinTokens", EngineJson.object().put("Manager", token("manager")).put("Worker", token("worker")));
+                    "JoinTokens",
+                    EngineJson.object().put("Manager", token("manager")).put("Worker", token("worker")));
         }
         return description;
     }
 
     FakeResponse update(Map<String, String> query, ObjectNode desired) {
-        if (!query.getOrDefault("version", "").equals(generatedState().path("Version").asString(""))) {
+        if (!query.getOrDefault("version", "")
+                .equals(generatedState().path("Version").asString(""))) {
             return FakeResponse.error(500, "rpc error: code = Unknown desc = update out of sequence");
         }
         JsonNode config = desired.path("CAConfig");
@@ -99,7 +106,8 @@ final class FakeCluster {
             return invalidArgument("if a signing CA key is provided, the signing CA cert must also be provided");
         }
         ObjectNode spec = desired.deepCopy();
-        long previousForceRotate = document.path("Spec").path("CAConfig").path("ForceRotate").asLong(0);
+        long previousForceRotate =
+                document.path("Spec").path("CAConfig").path("ForceRotate").asLong(0);
         document.set("Spec", spec);
         applyCaConfig(spec, previousForceRotate);
         updateUnlockKey(query.containsKey("rotateManagerUnlockKey"));

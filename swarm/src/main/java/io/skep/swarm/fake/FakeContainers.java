@@ -151,8 +151,8 @@ public final class FakeContainers {
 
     private Optional<ObjectNode> find(String nameOrId) {
         return containers.values().stream()
-                .filter(each ->
-                        id(each).equals(nameOrId) || each.path("Name").asString("").equals("/" + nameOrId))
+                .filter(each -> id(each).equals(nameOrId)
+                        || each.path("Name").asString("").equals("/" + nameOrId))
                 .findFirst();
     }
 

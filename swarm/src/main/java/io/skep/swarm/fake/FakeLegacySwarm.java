@@ -23,8 +23,8 @@ final class FakeLegacySwarm {
                 .filter(each -> commandArgs(each).contains("manage"))
                 .findFirst();
         return manager.map(each -> new CommandResult(0, EngineJson.write(info(commandArgs(each))), ""))
-                .orElseGet(
-                        () -> new CommandResult(7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
+                .orElseGet(() -> new CommandResult(
+                        7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
     }
 
     private static List<String> commandArgs(JsonNode container) {

@@ -48,8 +48,8 @@ final class FakeLogs {
         StringBuilder body = new StringBuilder();
         int sent = 0;
         for (LogEntry entry : selectEntries(id, query)) {
-            String text = toByteString(entry.timestamp() + " com.docker.swarm.node.id=n,com.docker.swarm.service.id=" + id
-                    + ",com.docker.swarm.task.id=" + entry.task() + " " + entry.text());
+            String text = toByteString(entry.timestamp() + " com.docker.swarm.node.id=n,com.docker.swarm.service.id="
+                    + id + ",com.docker.swarm.task.id=" + entry.task() + " " + entry.text());
             String frame = tty ? text : frame(entry.channel(), text);
             if (sent == disconnectAfter) {
                 disconnectAfter = -1;

@@ -46,7 +46,8 @@ final class FakeNetworks {
         boolean hasOwnSettings = !body.path("Labels").isEmpty()
                 || !body.path("Options").isEmpty()
                 || !body.path("IPAM").path("Config").isEmpty();
-        if (hasOwnSettings && !body.path("ConfigFrom").path("Network").asString("").isEmpty()) {
+        if (hasOwnSettings
+                && !body.path("ConfigFrom").path("Network").asString("").isEmpty()) {
             return FakeResponse.error(
                     403,
                     "user specified configurations are not supported if the network depends on a configuration network");
@@ -66,7 +67,8 @@ final class FakeNetworks {
             network.put("Driver", "");
         }
         String id = store.add(KIND, prefix, network);
-        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("ID", id).put("Id", id)));
+        return new FakeResponse(
+                201, EngineJson.write(EngineJson.object().put("ID", id).put("Id", id)));
     }
 
     private boolean allocate(ObjectNode network, ObjectNode ipam) {
@@ -89,7 +91,8 @@ final class FakeNetworks {
             }
         }
         ipam.set("Config", pools);
-        ObjectNode options = network.path("Options") instanceof ObjectNode existing ? existing : network.putObject("Options");
+        ObjectNode options =
+                network.path("Options") instanceof ObjectNode existing ? existing : network.putObject("Options");
         options.put("com.docker.network.driver.overlay.vxlanid_list", Integer.toString(4096 + store.revision()));
         return true;
     }
@@ -97,7 +100,8 @@ final class FakeNetworks {
     /** Returns the error response for removing a network that is in use, or empty if it can be removed. */
     Optional<FakeResponse> removalError(String id, JsonNode network) {
         if (network.path("Ingress").asBoolean(false)) {
-            return findService(service -> publishesIngressPort(service.path("Spec").path("EndpointSpec")))
+            return findService(
+                            service -> publishesIngressPort(service.path("Spec").path("EndpointSpec")))
                     .map(name -> FakeResponse.error(
                             400,
                             "rpc error: code = FailedPrecondition desc = ingress network cannot be removed because service "
@@ -139,8 +143,8 @@ final class FakeNetworks {
         Cidr pool = parseIpv4(initRequest.path("DefaultAddrPool").path(0).asString("10.0.0.0/8"))
                 .orElseThrow(() -> new IllegalStateException("the fake engine supports only IPv4 address pools"));
         List<Cidr> allocated = allocatedSubnets();
-        Cidr next =
-                new Cidr(pool.network(), pool.bits(), initRequest.path("SubnetSize").asInt(24));
+        Cidr next = new Cidr(
+                pool.network(), pool.bits(), initRequest.path("SubnetSize").asInt(24));
         while (allocated.stream().anyMatch(next::overlaps)) {
             next = new Cidr(next.end(), next.bits(), next.prefixLength());
         }

@@ -84,7 +84,9 @@ final class FakeRoutes {
                 .put("NodeAddr", member.advertiseAddress())
                 .put("Error", member.error());
         FakeSwarm currentSwarm = member.swarm();
-        if (currentSwarm != null && member.state().equals("active") && (currentSwarm.isManager(member.nodeId()) || member.staleManagerRole())) {
+        if (currentSwarm != null
+                && member.state().equals("active")
+                && (currentSwarm.isManager(member.nodeId()) || member.staleManagerRole())) {
             swarm.put("ControlAvailable", true);
             boolean hasLeader = currentSwarm.hasLeader();
             swarm.set("Cluster", hasLeader ? currentSwarm.description(false) : EngineJson.object());
@@ -109,7 +111,8 @@ final class FakeRoutes {
         FakeSwarm currentSwarm = member.swarm();
         if (body.path("ForceNewCluster").asBoolean(false) && currentSwarm != null) {
             if (!currentSwarm.isManager(member.nodeId()) || !member.state().equals("active")) {
-                throw new IllegalStateException("forcing a new cluster on a node that is not an active manager makes its engine unresponsive");
+                throw new IllegalStateException(
+                        "forcing a new cluster on a node that is not an active manager makes its engine unresponsive");
             }
             currentSwarm.forceNewCluster(member.nodeId());
             member.setAdvertiseAddress(body.path("AdvertiseAddr").asString(engine.address()));
@@ -146,7 +149,9 @@ final class FakeRoutes {
         member.setAdvertiseAddress(body.path("AdvertiseAddr").asString(engine.address()));
         String role = targetSwarm.roleOf(body.path("JoinToken").asString(""));
         member.setMembership(
-                "active", targetSwarm.addNode(engine, role, body.path("Availability").asString("active")), targetSwarm);
+                "active",
+                targetSwarm.addNode(engine, role, body.path("Availability").asString("active")),
+                targetSwarm);
         return FakeResponse.empty();
     }
 

@@ -39,7 +39,8 @@ final class FakeStore {
                 ObjectNode object = (ObjectNode) EngineJson.parse(text);
                 objectsOfKind(segments[2]).put(segments[3], object);
                 index(segments[2], object);
-                revision = Math.max(revision, object.path("Version").path("Index").asInt(0));
+                revision =
+                        Math.max(revision, object.path("Version").path("Index").asInt(0));
             }
         });
     }
@@ -67,8 +68,8 @@ final class FakeStore {
 
     /** Returns a superset of the objects of a kind that match a request's filters, in the order of {@link #list}. */
     List<ObjectNode> candidates(String kind, JsonNode filters) {
-        boolean forManagers =
-                kind.equals("nodes") && filters.path("role").equals(EngineJson.array().add("manager"));
+        boolean forManagers = kind.equals("nodes")
+                && filters.path("role").equals(EngineJson.array().add("manager"));
         return forManagers ? new ArrayList<>(managers.values()) : list(kind);
     }
 

@@ -197,7 +197,10 @@ public final class FakeSwarm {
     synchronized FakeSwarm withIngress() {
         networks.create(
                 "networks" + id,
-                EngineJson.object().put("Name", "ingress").put("Driver", "overlay").put("Ingress", true));
+                EngineJson.object()
+                        .put("Name", "ingress")
+                        .put("Driver", "overlay")
+                        .put("Ingress", true));
         return this;
     }
 
@@ -270,7 +273,8 @@ public final class FakeSwarm {
         return switch (parts[0]) {
             case "swarm" -> handleClusterRequest(method + " " + String.join("/", parts), query, body);
             case "services" ->
-                FakeServices.validate(body).orElseGet(() -> objects(method, parts, query, FakeServices.normalize(body)));
+                FakeServices.validate(body)
+                        .orElseGet(() -> objects(method, parts, query, FakeServices.normalize(body)));
             case "nodes", "networks", "tasks", "secrets", "configs" -> objects(method, parts, query, body);
             case "volumes" -> volumes.handle(method, parts, query, body, "volumes" + id);
             default -> FakeResponse.notFound("page");
@@ -332,7 +336,8 @@ public final class FakeSwarm {
         ObjectNode object = EngineJson.object();
         object.set("Spec", requestedSpec);
         String objectId = store.add(kind, kind + id, object);
-        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
+        return new FakeResponse(
+                201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
     }
 
     private FakeResponse handleRemove(String kind, String objectId, ObjectNode found, boolean force) {
@@ -343,7 +348,8 @@ public final class FakeSwarm {
                     "rpc error: code = FailedPrecondition desc = node " + objectId
                             + " is not down and can't be removed");
         }
-        Optional<FakeResponse> inUseError = kind.equals("networks") ? networks.removalError(objectId, found) : Optional.empty();
+        Optional<FakeResponse> inUseError =
+                kind.equals("networks") ? networks.removalError(objectId, found) : Optional.empty();
         if (inUseError.isPresent()) {
             return inUseError.get();
         }

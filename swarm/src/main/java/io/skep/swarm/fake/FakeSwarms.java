@@ -42,7 +42,12 @@ public final class FakeSwarms {
             if (key.startsWith(SWARM_PREFIX) && segments.length == 2) {
                 String id = segments[1];
                 lastId = Math.max(lastId, Integer.parseInt(id.replaceAll("\\D", "")));
-                byId.put(id, newSwarm(id, (ObjectNode) EngineJson.parse(text), new FakeStore(saved, storage, SWARM_PREFIX + id)));
+                byId.put(
+                        id,
+                        newSwarm(
+                                id,
+                                (ObjectNode) EngineJson.parse(text),
+                                new FakeStore(saved, storage, SWARM_PREFIX + id)));
             }
         });
     }

@@ -66,12 +66,15 @@ final class FakeTasks {
             return switch (filter.getKey()) {
                 case "node" -> accepted.contains(object.path("NodeID").asString(""));
                 case "service" -> accepted.contains(object.path("ServiceID").asString(""));
-                case "role" -> accepted.contains(object.path("Spec").path("Role").asString(""));
+                case "role" ->
+                    accepted.contains(object.path("Spec").path("Role").asString(""));
                 // A manager matches networks by their full names, regardless of what the API reference says.
                 case "name" -> accepted.contains(object.path("Name").asString(""));
                 case "label" -> accepted.stream().allMatch(label -> hasLabel(object.path("Labels"), label));
                 case "_up-to-date" -> isUpToDate(object);
-                default -> throw new IllegalArgumentException("the fake engine does not support the filter " + filter.getKey());
+                default ->
+                    throw new IllegalArgumentException(
+                            "the fake engine does not support the filter " + filter.getKey());
             };
         });
     }
@@ -167,7 +170,9 @@ final class FakeTasks {
                 .filter(task -> task.path("Slot").asInt(0) == slot)
                 .filter(task -> slot > 0 || task.path("NodeID").asString("").equals(node))
                 .toList();
-        ended.reversed().stream().skip(TASK_HISTORY_LIMIT - 1).forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
+        ended.reversed().stream()
+                .skip(TASK_HISTORY_LIMIT - 1)
+                .forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
     }
 
     private void start(ObjectNode service, int slot, String node, boolean job) {

@@ -39,13 +39,15 @@ record CredentialProgram(String name, List<Path> searchPath) {
         } else if (output.exitCode() != 0) {
             // The output may contain credentials, so the message omits it.
             throw new RemoteException(
-                    program + " failed for " + server + " with exit code " + output.exitCode() + ". To see the error, run: echo " + server + " | " + program + " get",
+                    program + " failed for " + server + " with exit code " + output.exitCode()
+                            + ". To see the error, run: echo " + server + " | " + program + " get",
                     false);
         }
         JsonNode response = parseOutput(program, output.stdout());
         String user = response.path("Username").asString("");
         String secret = response.path("Secret").asString("");
-        return Optional.of(user.equals(TOKEN_USER) ? RegistryCredentials.ofToken(secret) : RegistryCredentials.of(user, secret));
+        return Optional.of(
+                user.equals(TOKEN_USER) ? RegistryCredentials.ofToken(secret) : RegistryCredentials.of(user, secret));
     }
 
     private CommandResult run(String program, String server) throws RemoteException, InterruptedException {
@@ -61,7 +63,9 @@ record CredentialProgram(String name, List<Path> searchPath) {
                     .run();
         } catch (IOException e) {
             throw new RemoteException(
-                    "Cannot run " + program + ", the credential helper that Docker's config specifies for " + server, false, e);
+                    "Cannot run " + program + ", the credential helper that Docker's config specifies for " + server,
+                    false,
+                    e);
         }
     }
 

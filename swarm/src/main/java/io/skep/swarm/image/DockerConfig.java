@@ -42,7 +42,8 @@ public record DockerConfig(Optional<Path> directory, List<Path> searchPath) impl
                 .filter(text -> !text.isEmpty())
                 .map(Path::of)
                 .toList();
-        return new DockerConfig(variable(environment, "DOCKER_CONFIG").map(Path::of).or(() -> home), searchPath);
+        return new DockerConfig(
+                variable(environment, "DOCKER_CONFIG").map(Path::of).or(() -> home), searchPath);
     }
 
     private static Optional<String> variable(Map<String, String> environment, String name) {
@@ -55,7 +56,9 @@ public record DockerConfig(Optional<Path> directory, List<Path> searchPath) impl
         String helper = config.path("credHelpers")
                 .path(server)
                 .asString(config.path("credsStore").asString(""));
-        return helper.isEmpty() ? findInAuths(config, server) : new CredentialProgram(helper, searchPath).getCredentials(server);
+        return helper.isEmpty()
+                ? findInAuths(config, server)
+                : new CredentialProgram(helper, searchPath).getCredentials(server);
     }
 
     private JsonNode read() throws RemoteException {
@@ -99,14 +102,16 @@ public record DockerConfig(Optional<Path> directory, List<Path> searchPath) impl
             String user = entry.path("username").asString("");
             return user.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(RegistryCredentials.of(user, entry.path("password").asString("")));
+                    : Optional.of(
+                            RegistryCredentials.of(user, entry.path("password").asString("")));
         }
         String userAndPassword = decodeAuth(server, auth);
         int colon = userAndPassword.indexOf(':');
         if (colon < 0) {
             throw malformedEntry(server);
         }
-        return Optional.of(RegistryCredentials.of(userAndPassword.substring(0, colon), userAndPassword.substring(colon + 1)));
+        return Optional.of(
+                RegistryCredentials.of(userAndPassword.substring(0, colon), userAndPassword.substring(colon + 1)));
     }
 
     private static String decodeAuth(String server, String auth) throws RemoteException {

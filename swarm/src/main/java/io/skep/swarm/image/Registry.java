@@ -35,7 +35,8 @@ public final class Registry {
     }
 
     /** Looks up an image in its registry through an engine, using the given credentials. */
-    public static LookupResult lookUp(EngineReader engine, ImageName image, RegistryAuth auth) throws InterruptedException {
+    public static LookupResult lookUp(EngineReader engine, ImageName image, RegistryAuth auth)
+            throws InterruptedException {
         try {
             JsonNode response = engine.get(image.distributionPath(), auth);
             List<Platform> platforms = new ArrayList<>();
@@ -49,7 +50,8 @@ public final class Registry {
     }
 
     /** Returns this machine's credentials for an image's registry, or {@link RegistryAuth#NONE} if it has none. */
-    public static RegistryAuth authFor(ReadContext context, ImageName image) throws RemoteException, InterruptedException {
+    public static RegistryAuth authFor(ReadContext context, ImageName image)
+            throws RemoteException, InterruptedException {
         String server = image.server();
         Optional<RegistryCredentials> credentials = context.registryCredentials(server);
         return credentials.map(found -> RegistryAuth.of(server, found)).orElse(RegistryAuth.NONE);

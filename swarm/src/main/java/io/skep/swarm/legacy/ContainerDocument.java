@@ -67,7 +67,8 @@ record ContainerDocument(String image, LegacyArguments arguments) {
             exposed.putObject("2375/tcp");
             exposed.putObject(port);
             hostConfig.putArray("Binds").add(CERTIFICATES_BIND + ":ro");
-            hostConfig.putObject("PortBindings")
+            hostConfig
+                    .putObject("PortBindings")
                     .putArray(port)
                     .addObject()
                     .put("HostIp", "0.0.0.0")
@@ -87,8 +88,8 @@ record ContainerDocument(String image, LegacyArguments arguments) {
             differences.add(existing.name() + " uses the image " + existing.image());
         }
         if (!existing.arguments().equals(arguments)) {
-            differences.add(
-                    existing.name() + " has the arguments " + String.join(" ", existing.arguments().toArgs()));
+            differences.add(existing.name() + " has the arguments "
+                    + String.join(" ", existing.arguments().toArgs()));
         }
         differences.addAll(findDeviations(existing));
         return differences;

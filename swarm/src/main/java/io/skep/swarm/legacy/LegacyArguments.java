@@ -116,7 +116,8 @@ record LegacyArguments(
                 if (flag.equals(EXPERIMENTAL)) {
                     experimental = true;
                 } else {
-                    unsupportedFlags.add(flag.equals("--log-level") || flag.equals("-l") ? flag + " " + remaining.poll() : flag);
+                    unsupportedFlags.add(
+                            flag.equals("--log-level") || flag.equals("-l") ? flag + " " + remaining.poll() : flag);
                 }
             }
             String command = remaining.isEmpty() ? "" : remaining.pop();

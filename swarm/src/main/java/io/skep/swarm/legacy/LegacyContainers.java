@@ -42,7 +42,8 @@ final class LegacyContainers {
                 .path("Names")
                 .valueStream()
                 .map(name -> name.asString("").replaceFirst("^/", ""))
-                .anyMatch(name -> name.equals(LegacyRole.MANAGER.containerName()) || name.equals(LegacyRole.AGENT.containerName()));
+                .anyMatch(name -> name.equals(LegacyRole.MANAGER.containerName())
+                        || name.equals(LegacyRole.AGENT.containerName()));
         return hasKnownName
                 || IMAGE.matcher(container.path("Image").asString("")).matches()
                 || !OwnerLabels.hasNoOwner(container.path("Labels"));
@@ -71,8 +72,10 @@ final class LegacyContainers {
     }
 
     /** Returns why this topology does not own the container, or empty if it does. */
-    static Optional<String> foreignReason(LegacyContainer container, LegacyRole role, Ownership ownership, Entries storedOutputs) {
-        return OwnerLabels.unmanagedReason(container.labels(), ownership, storedOutputs, role.idOutput(), container.id());
+    static Optional<String> foreignReason(
+            LegacyContainer container, LegacyRole role, Ownership ownership, Entries storedOutputs) {
+        return OwnerLabels.unmanagedReason(
+                container.labels(), ownership, storedOutputs, role.idOutput(), container.id());
     }
 
     static ApiPath apiPath(LegacyContainer container) {

@@ -17,7 +17,8 @@ final class LegacyImage {
     private LegacyImage() {}
 
     /** Pulls the image unless the engine already has it. Fails if the pull fails. */
-    static void ensurePresent(ApplyContext context, EngineApi engine, String image) throws RemoteException, InterruptedException {
+    static void ensurePresent(ApplyContext context, EngineApi engine, String image)
+            throws RemoteException, InterruptedException {
         if (engine.find(ApiPath.to("/images", (image + "/json").split("/", -1))).isPresent()) {
             return;
         }
@@ -26,7 +27,9 @@ final class LegacyImage {
             engine.pull(image, Registry.authFor(context, new ImageName(image)));
         } catch (RemoteException e) {
             throw new RemoteException(
-                    engine.host() + ": image " + image + " is not on the engine and could not be pulled: " + ErrorText.of(e) + ". Export it with `docker save` and preload the archive: engine { preload = [\"swarm.tar\"] }",
+                    engine.host() + ": image " + image + " is not on the engine and could not be pulled: "
+                            + ErrorText.of(e)
+                            + ". Export it with `docker save` and preload the archive: engine { preload = [\"swarm.tar\"] }",
                     e.retryable(),
                     e);
         }

@@ -33,9 +33,11 @@ public final class LegacyImporter {
      *
      * @param importId the name or ID of one of those containers
      */
-    static Observed observe(ResourceType type, ReadContext context, RefreshTarget target, String importId) throws InterruptedException {
+    static Observed observe(ResourceType type, ReadContext context, RefreshTarget target, String importId)
+            throws InterruptedException {
         Address host = target.address().as("host");
-        if (context.observed(host) instanceof Observed.Absent || context.observed(host.as("engine")) instanceof Observed.Absent) {
+        if (context.observed(host) instanceof Observed.Absent
+                || context.observed(host.as("engine")) instanceof Observed.Absent) {
             return new Observed.Absent();
         }
         List<LegacyContainer> containers;
@@ -48,12 +50,15 @@ public final class LegacyImporter {
             return new Observed.Absent();
         }
         if (containers.stream().noneMatch(container -> hasNameOrId(container, importId))) {
-            return new Observed.Foreign("the legacy swarm containers on the host are " + containers.stream().map(LegacyContainer::name).toList());
+            return new Observed.Foreign("the legacy swarm containers on the host are "
+                    + containers.stream().map(LegacyContainer::name).toList());
         }
         Optional<String> duplicates = describeDuplicates(containers);
         return duplicates.isPresent()
                 ? new Observed.Foreign(duplicates.get())
-                : type.read(context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs(containers)));
+                : type.read(
+                        context,
+                        new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs(containers)));
     }
 
     private static boolean hasNameOrId(LegacyContainer container, String importId) {
@@ -87,8 +92,8 @@ public final class LegacyImporter {
      *
      * @param skipped receives one sentence for each host that is skipped
      */
-    public static SortedMap<Address, AdoptedResource> discover(ReadContext context, Collection<Address> hosts, List<String> skipped)
-            throws InterruptedException {
+    public static SortedMap<Address, AdoptedResource> discover(
+            ReadContext context, Collection<Address> hosts, List<String> skipped) throws InterruptedException {
         TreeMap<Address, AdoptedResource> adopted = new TreeMap<>();
         for (Address host : hosts) {
             try {
@@ -117,7 +122,8 @@ public final class LegacyImporter {
         boolean isDefaultAddress = advertised.equals(AdvertiseAddress.of(context, host, Entries.NONE));
         Entries spec = isDefaultAddress ? defaults : defaults.with(LegacySchema.ADVERTISE, Values.text(advertised));
         RefreshTarget target = new RefreshTarget(address, Optional.of(spec), Optional.empty(), outputs(containers));
-        Entries observed = LegacyRefresher.refresh(context, target) instanceof Observed.Present present ? present.values() : spec;
+        Entries observed =
+                LegacyRefresher.refresh(context, target) instanceof Observed.Present present ? present.values() : spec;
         List<String> notes = new ArrayList<>();
         Values.textsOf(observed, LegacySchema.UNLIKE)
                 .forEach(difference -> notes.add(difference + "; the next plan will show the difference"));

@@ -40,7 +40,8 @@ public record LegacyInfo(String error, String role, String strategy, List<Engine
      * Queries the manager, authenticating with its engine's server certificate, which is also valid as a client
      * certificate.
      */
-    static LegacyInfo query(ReadOnlyConnection host, LegacyArguments manager) throws RemoteException, InterruptedException {
+    static LegacyInfo query(ReadOnlyConnection host, LegacyArguments manager)
+            throws RemoteException, InterruptedException {
         CommandResult output = host.look(command(manager));
         if (output.exitCode() == COMMAND_NOT_FOUND) {
             return failed("curl is not installed on its host");

@@ -41,7 +41,8 @@ final class LegacyRefresher {
 
     static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address host = target.address().as("host");
-        if (context.observed(host) instanceof Observed.Absent || context.observed(host.as("engine")) instanceof Observed.Absent) {
+        if (context.observed(host) instanceof Observed.Absent
+                || context.observed(host.as("engine")) instanceof Observed.Absent) {
             return new Observed.Absent();
         }
         try {
@@ -59,7 +60,8 @@ final class LegacyRefresher {
             if (found.isEmpty()) {
                 continue;
             }
-            Optional<String> reason = LegacyContainers.foreignReason(found.get(), role, context.ownership(), target.outputs());
+            Optional<String> reason =
+                    LegacyContainers.foreignReason(found.get(), role, context.ownership(), target.outputs());
             if (reason.isEmpty()) {
                 owned.put(role, found.get());
             } else if (foreign.isEmpty() && expectedRoles().contains(role)) {
@@ -85,9 +87,11 @@ final class LegacyRefresher {
 
     private Observed foreignContainer(EngineReader engine, LegacyContainer container, String reason) {
         String remedy = OwnerLabels.hasNoOwner(container.labels())
-                ? ". Adopt it with `skep adopt` or import { to = " + target.address() + ", id = \"" + container.name() + "\" }, or run `docker rm -f " + container.name() + "` to remove it"
+                ? ". Adopt it with `skep adopt` or import { to = " + target.address() + ", id = \"" + container.name()
+                        + "\" }, or run `docker rm -f " + container.name() + "` to remove it"
                 : "";
-        return new Observed.Foreign("container " + container.name() + " already exists on " + engine.host() + ": " + reason + remedy);
+        return new Observed.Foreign(
+                "container " + container.name() + " already exists on " + engine.host() + ": " + reason + remedy);
     }
 
     private Entries observedValues() throws RemoteException, InterruptedException {
@@ -95,7 +99,9 @@ final class LegacyRefresher {
         LegacyContainer first = owned.values().iterator().next();
         ObservedValues values = new ObservedValues()
                 .put(LegacySchema.ROLE, Values.text(first.role().keyword()))
-                .put(LegacySchema.AGENT, Values.bool(first.role() == LegacyRole.AGENT || owned.containsKey(LegacyRole.AGENT)))
+                .put(
+                        LegacySchema.AGENT,
+                        Values.bool(first.role() == LegacyRole.AGENT || owned.containsKey(LegacyRole.AGENT)))
                 .put(LegacySchema.DISCOVERY, Values.text(first.arguments().discovery()))
                 .put(LegacySchema.IMAGE, Values.text(first.image()))
                 .put(LegacySchema.EXPERIMENTAL, Values.bool(first.arguments().experimental()))
@@ -103,7 +109,8 @@ final class LegacyRefresher {
         putManagerValues(values, Optional.ofNullable(owned.get(LegacyRole.MANAGER)), spec);
         putAgentValues(values, Optional.ofNullable(owned.get(LegacyRole.AGENT)), spec);
         return values.put(
-                        LegacySchema.RUNNING, Values.bool(owned.values().stream().allMatch(LegacyContainer::running)))
+                        LegacySchema.RUNNING,
+                        Values.bool(owned.values().stream().allMatch(LegacyContainer::running)))
                 .put(LegacySchema.UNLIKE, Values.texts(findDifferences(first)))
                 .entries();
     }
@@ -141,12 +148,15 @@ final class LegacyRefresher {
             boolean advertiseDiffers = address.isPresent()
                     && (!address.get().equals(container.arguments().address())
                             || (container.role() == LegacyRole.MANAGER
-                                    && container.arguments().port() != container.arguments().listenPort()));
+                                    && container.arguments().port()
+                                            != container.arguments().listenPort()));
             if (advertiseDiffers) {
-                differences.add(container.name() + " advertises " + container.arguments().advertise());
+                differences.add(container.name() + " advertises "
+                        + container.arguments().advertise());
             }
             if (!container.arguments().discovery().equals(first.arguments().discovery())) {
-                differences.add(container.name() + " has the discovery " + container.arguments().discovery());
+                differences.add(container.name() + " has the discovery "
+                        + container.arguments().discovery());
             }
             if (!container.image().equals(first.image())) {
                 differences.add(container.name() + " is of the image " + container.image());

@@ -19,7 +19,8 @@ public final class LegacyStatusReader {
     private LegacyStatusReader() {}
 
     /** Returns the status of the containers on all the hosts. Unreachable hosts are skipped. */
-    public static List<LegacyStatus> readAll(ReadContext context, Collection<Address> hosts) throws InterruptedException {
+    public static List<LegacyStatus> readAll(ReadContext context, Collection<Address> hosts)
+            throws InterruptedException {
         List<LegacyStatus> statuses = new ArrayList<>();
         for (Address host : hosts) {
             statuses.addAll(read(context, host));

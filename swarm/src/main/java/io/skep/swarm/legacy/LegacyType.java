@@ -78,7 +78,8 @@ public final class LegacyType implements ResourceType {
 
     @Override
     public List<String> outputNames() {
-        return List.of(LegacyRole.MANAGER.idOutput(), LegacyRole.AGENT.idOutput(), "endpoint", LegacyRefresher.CLUSTER_STORE);
+        return List.of(
+                LegacyRole.MANAGER.idOutput(), LegacyRole.AGENT.idOutput(), "endpoint", LegacyRefresher.CLUSTER_STORE);
     }
 
     @Override
@@ -90,7 +91,8 @@ public final class LegacyType implements ResourceType {
      * Adopts the containers that docker-machine or a user started on the host, if one of them has the given name or ID.
      */
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         return Optional.of(LegacyImporter.observe(this, context, target, id));
     }
 
@@ -99,7 +101,8 @@ public final class LegacyType implements ResourceType {
         List<OwnedResource> resources = new ArrayList<>();
         Set<Address> reported = new TreeSet<>();
         for (Address host : context.outputs("host").keySet()) {
-            if (context.observed(host) instanceof Observed.Absent || context.observed(host.as("engine")) instanceof Observed.Absent) {
+            if (context.observed(host) instanceof Observed.Absent
+                    || context.observed(host.as("engine")) instanceof Observed.Absent) {
                 continue;
             }
             for (LegacyContainer container : LegacyContainers.list(HostEngines.reader(context, host))) {
@@ -115,7 +118,8 @@ public final class LegacyType implements ResourceType {
     @Override
     public List<Step> planSteps(Change change, PlanContext planContext) {
         return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> runSteps(address, after, LegacyRole.of(after));
+            case Change.Create(Address address, Entries after, boolean _) ->
+                runSteps(address, after, LegacyRole.of(after));
             case Change.Update(Address address, Entries before, Entries after, List<Difference> differences) -> {
                 List<LegacyRole> desired = LegacyRole.of(after);
                 List<Step> steps = new ArrayList<>();
@@ -149,7 +153,8 @@ public final class LegacyType implements ResourceType {
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
                 .collect(Collectors.toSet());
         return desired.stream()
-                .filter(role -> names.isEmpty() || !(role == LegacyRole.MANAGER ? AGENT_ATTRIBUTES : MANAGER_ATTRIBUTES).containsAll(names))
+                .filter(role -> names.isEmpty()
+                        || !(role == LegacyRole.MANAGER ? AGENT_ATTRIBUTES : MANAGER_ATTRIBUTES).containsAll(names))
                 .toList();
     }
 

@@ -17,7 +17,8 @@ import java.util.Optional;
  *
  * @param roleName {@code manager} or {@code agent}
  */
-public record RemoveLegacyContainer(Address address, @JsonProperty("part") String roleName) implements Step {
+public record RemoveLegacyContainer(
+        Address address, @JsonProperty("part") String roleName) implements Step {
 
     @Override
     public Address target() {

@@ -23,7 +23,8 @@ import java.util.Optional;
  *
  * @param roleName {@code manager} or {@code agent}
  */
-public record RunLegacyContainer(Address address, Entries spec, @JsonProperty("part") String roleName) implements Step {
+public record RunLegacyContainer(
+        Address address, Entries spec, @JsonProperty("part") String roleName) implements Step {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int CHECK_COUNT = 3;
@@ -49,7 +50,8 @@ public record RunLegacyContainer(Address address, Entries spec, @JsonProperty("p
         ContainerDocument document =
                 ContainerDocument.of(role(), desired, AdvertiseAddress.of(context, address.as("host"), desired));
         Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
-        List<String> differences = existing.isEmpty() ? List.of() : findDifferences(context, engine, document, existing.get());
+        List<String> differences =
+                existing.isEmpty() ? List.of() : findDifferences(context, engine, document, existing.get());
         boolean keepExisting = existing.isPresent() && differences.isEmpty();
         if (!keepExisting) {
             // Pull the image before removing the running container.
@@ -70,12 +72,16 @@ public record RunLegacyContainer(Address address, Entries spec, @JsonProperty("p
                 : outputs;
     }
 
-    private List<String> findDifferences(ApplyContext context, EngineApi engine, ContainerDocument document, LegacyContainer existing)
+    private List<String> findDifferences(
+            ApplyContext context, EngineApi engine, ContainerDocument document, LegacyContainer existing)
             throws RemoteException {
-        Optional<String> foreignReason = LegacyContainers.foreignReason(existing, role(), context.ownership(), context.outputs(address));
+        Optional<String> foreignReason =
+                LegacyContainers.foreignReason(existing, role(), context.ownership(), context.outputs(address));
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    engine.host() + ": container " + existing.name() + " already exists: " + foreignReason.get() + ". Adopt it with an import block or `skep adopt`, or run `docker rm -f " + existing.name() + "` to remove it",
+                    engine.host() + ": container " + existing.name() + " already exists: " + foreignReason.get()
+                            + ". Adopt it with an import block or `skep adopt`, or run `docker rm -f " + existing.name()
+                            + "` to remove it",
                     false);
         }
         return document.differencesFrom(existing);
@@ -94,14 +100,17 @@ public record RunLegacyContainer(Address address, Entries spec, @JsonProperty("p
      * Fails unless the container stays running. Given invalid arguments, Swarm exits immediately and the engine
      * restarts it forever.
      */
-    private void verifyStaysRunning(ApplyContext context, EngineApi engine, String id) throws RemoteException, InterruptedException {
+    private void verifyStaysRunning(ApplyContext context, EngineApi engine, String id)
+            throws RemoteException, InterruptedException {
         for (int check = 0; check < CHECK_COUNT; check++) {
             context.sleep(CHECK_INTERVAL);
             Optional<LegacyContainer> current =
                     engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
             if (current.filter(LegacyContainer::running).isEmpty()) {
                 throw new RemoteException(
-                        engine.host() + ": " + role().containerName() + " stopped right after starting (exit code " + current.map(LegacyContainer::exitCode).orElse(0) + "). On that host, run: docker logs " + role().containerName(),
+                        engine.host() + ": " + role().containerName() + " stopped right after starting (exit code "
+                                + current.map(LegacyContainer::exitCode).orElse(0)
+                                + "). On that host, run: docker logs " + role().containerName(),
                         false);
             }
         }

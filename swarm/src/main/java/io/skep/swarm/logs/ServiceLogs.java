@@ -81,11 +81,14 @@ public final class ServiceLogs {
                 }
                 recordInterruption("the engine on " + manager.host() + " closed the stream");
             } catch (RemoteException e) {
-                if (!request.follow() || !e.retryable() || (firstAttempt && lastDelivered.isEmpty() && failedAttempts == 0)) {
+                if (!request.follow()
+                        || !e.retryable()
+                        || (firstAttempt && lastDelivered.isEmpty() && failedAttempts == 0)) {
                     throw lastDelivered.isEmpty()
                             ? e
                             : new RemoteException(
-                                    "The connection was lost while reading the logs: " + ErrorText.of(e) + ". The output above is incomplete",
+                                    "The connection was lost while reading the logs: " + ErrorText.of(e)
+                                            + ". The output above is incomplete",
                                     true,
                                     e);
                 }
@@ -98,7 +101,8 @@ public final class ServiceLogs {
 
     private EngineReader findManager() throws RemoteException, InterruptedException {
         return switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() -> throw new UserError("Cannot read service logs because the swarm does not exist.");
+            case Managers.SearchResult.NoSwarm() ->
+                throw new UserError("Cannot read service logs because the swarm does not exist.");
             case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
@@ -106,7 +110,8 @@ public final class ServiceLogs {
 
     private void handleMissingService(boolean firstAttempt) {
         if (firstAttempt) {
-            throw new UserError("Service " + request.service() + " does not exist. Run `skep ps` to list the services.");
+            throw new UserError(
+                    "Service " + request.service() + " does not exist. Run `skep ps` to list the services.");
         }
         listener.onNotice("service " + request.service() + " was removed");
     }
@@ -114,7 +119,8 @@ public final class ServiceLogs {
     private void recordInterruption(String reason) throws RemoteException {
         if (++failedAttempts > MAX_ATTEMPTS) {
             throw new RemoteException(
-                    "The log stream of " + request.service() + " was lost and could not be resumed after " + MAX_ATTEMPTS + " attempts: " + reason,
+                    "The log stream of " + request.service() + " was lost and could not be resumed after "
+                            + MAX_ATTEMPTS + " attempts: " + reason,
                     true);
         }
         listener.onNotice("the log stream was interrupted: " + reason + ". Reconnecting through any reachable manager");
@@ -136,12 +142,12 @@ public final class ServiceLogs {
                 .with("timestamps", "1")
                 .with("follow", request.follow() ? "1" : "0")
                 .with("tail", newestTimestamp.isPresent() ? "all" : request.tail());
-        Optional<Instant> since = newestTimestamp.map(last -> last.minus(OVERLAP)).or(request::since);
+        Optional<Instant> since =
+                newestTimestamp.map(last -> last.minus(OVERLAP)).or(request::since);
         boolean complete = false;
         try {
             manager.streamOutput(
-                    since.map(start ->
-                                    path.with("since", "%d.%09d".formatted(start.getEpochSecond(), start.getNano())))
+                    since.map(start -> path.with("since", "%d.%09d".formatted(start.getEpochSecond(), start.getNano())))
                             .orElse(path),
                     terminal,
                     FOREVER,
@@ -168,7 +174,8 @@ public final class ServiceLogs {
         if (!duplicate) {
             failedAttempts = 0;
             lastDelivered.put(streamKey, timestamp);
-            newestTimestamp = newestTimestamp.filter(last -> last.isAfter(timestamp)).or(() -> Optional.of(timestamp));
+            newestTimestamp =
+                    newestTimestamp.filter(last -> last.isAfter(timestamp)).or(() -> Optional.of(timestamp));
             listener.onLine(names.nameOf(line.taskId()), timestamp, line.channel() == Channel.ERR, line.text());
         }
     }

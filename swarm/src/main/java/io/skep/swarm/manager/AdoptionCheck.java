@@ -35,7 +35,13 @@ public final class AdoptionCheck {
      * @param idOrName the ID or name that the user gave
      * @param idOutput the name of the output that holds the ID
      */
-    public static Observed of(ResourceType type, ReadContext context, RefreshTarget target, String idOrName, String idOutput, IdLookup lookup)
+    public static Observed of(
+            ResourceType type,
+            ReadContext context,
+            RefreshTarget target,
+            String idOrName,
+            String idOutput,
+            IdLookup lookup)
             throws InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> new Observed.Absent();
@@ -52,7 +58,8 @@ public final class AdoptionCheck {
                     Entries outputs = Entries.NONE
                             .with(idOutput, Values.text(id.get()))
                             .with(OwnerLabels.IMPORTED, Values.bool(true));
-                    yield type.read(context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs));
+                    yield type.read(
+                            context, new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs));
                 } catch (RemoteException e) {
                     yield new Observed.Unreachable(ErrorText.of(e));
                 }
@@ -67,6 +74,7 @@ public final class AdoptionCheck {
     public static Optional<String> moveRefusal(Address from, Address to) {
         return ObjectNames.dockerName(from).equals(ObjectNames.dockerName(to))
                 ? Optional.empty()
-                : Optional.of("its name in the swarm is " + ObjectNames.dockerName(from) + ", and swarm objects cannot be renamed");
+                : Optional.of("its name in the swarm is " + ObjectNames.dockerName(from)
+                        + ", and swarm objects cannot be renamed");
     }
 }

@@ -25,7 +25,8 @@ public final class AdvertiseAddress {
      *
      * @param nodeSpec the node's spec, with all values known
      */
-    public static String of(ReadContext context, Address host, Entries nodeSpec) throws RemoteException, InterruptedException {
+    public static String of(ReadContext context, Address host, Entries nodeSpec)
+            throws RemoteException, InterruptedException {
         Optional<String> configured = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
         if (configured.isPresent()) {
             return HostAddresses.isIpLiteral(configured.get())
@@ -56,7 +57,8 @@ public final class AdvertiseAddress {
         String[] fields = result.stdout().strip().split("\\s+", 2);
         if (!result.isSuccess() || !isIpAddress(fields[0]) || fields[0].isEmpty() || fields[0].startsWith("127.")) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": the host name " + name + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
+                    ObjectNames.displayName(host) + ": the host name " + name
+                            + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
                     false);
         }
         return fields[0];

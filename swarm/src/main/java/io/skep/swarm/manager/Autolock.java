@@ -68,6 +68,7 @@ public final class Autolock {
 
     /** Returns the message for a locked manager that no other manager can unlock, without a final period. */
     public static String lockedMessage(Address host) {
-        return ObjectNames.displayName(host) + " is locked. Set " + KEY_VARIABLE + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
+        return ObjectNames.displayName(host) + " is locked. Set " + KEY_VARIABLE
+                + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
     }
 }

@@ -89,7 +89,11 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
             return text;
         }
         return found.orElseThrow(() -> new RemoteException(
-                host + ": " + attribute + " = \"" + text + "\" does not match any address of the host. Its addresses are: " + addresses.stream().map(each -> each.address() + " (" + each.device() + ")").collect(Collectors.joining(", ")),
+                host + ": " + attribute + " = \"" + text
+                        + "\" does not match any address of the host. Its addresses are: "
+                        + addresses.stream()
+                                .map(each -> each.address() + " (" + each.device() + ")")
+                                .collect(Collectors.joining(", ")),
                 false));
     }
 

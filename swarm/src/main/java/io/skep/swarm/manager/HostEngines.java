@@ -18,7 +18,8 @@ public final class HostEngines {
     private HostEngines() {}
 
     /** Returns a read-only client for the engine. */
-    public static EngineReader reader(ReadContext context, Address address) throws RemoteException, InterruptedException {
+    public static EngineReader reader(ReadContext context, Address address)
+            throws RemoteException, InterruptedException {
         return new EngineReader(ObjectNames.displayName(address), context.connectReadOnly(address.as("host")));
     }
 
@@ -33,7 +34,8 @@ public final class HostEngines {
     }
 
     /** Returns a client that can modify an engine that was just read through {@code known}. */
-    static EngineApi api(ApplyContext context, Address address, EngineReader known) throws RemoteException, InterruptedException {
+    static EngineApi api(ApplyContext context, Address address, EngineReader known)
+            throws RemoteException, InterruptedException {
         return new EngineApi(ObjectNames.displayName(address), context.connect(address.as("host")), known);
     }
 }

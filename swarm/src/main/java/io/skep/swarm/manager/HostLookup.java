@@ -24,7 +24,8 @@ public final class HostLookup {
             matches = hosts.stream().filter(host -> host.label().equals(name)).toList();
         }
         if (matches.size() > 1) {
-            throw new UserError(name + " is ambiguous: it matches " + matches + ". Use the full address, such as '" + matches.getFirst() + "'");
+            throw new UserError(name + " is ambiguous: it matches " + matches + ". Use the full address, such as '"
+                    + matches.getFirst() + "'");
         }
         return matches.stream().findFirst();
     }

@@ -23,7 +23,8 @@ public final class HostSelection {
         SortedSet<Address> hosts = new TreeSet<>();
         for (String name : names) {
             hosts.add(HostLookup.find(available, name)
-                    .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Available hosts: " + available.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".")));
+                    .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Available hosts: "
+                            + available.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".")));
         }
         return hosts;
     }

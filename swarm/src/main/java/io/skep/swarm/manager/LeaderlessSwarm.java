@@ -41,9 +41,15 @@ public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, 
     public String describe() {
         String respondingNames = names(responding);
         if (!hasLostQuorum()) {
-            return "the swarm currently has no leader, although " + responding.size() + " of its " + managerCount() + " managers respond (" + respondingNames + "). An election may be in progress, so try again. If the problem" + " persists, check that the managers can reach each other on port 2377";
+            return "the swarm currently has no leader, although " + responding.size() + " of its " + managerCount()
+                    + " managers respond (" + respondingNames
+                    + "). An election may be in progress, so try again. If the problem"
+                    + " persists, check that the managers can reach each other on port 2377";
         }
-        return "the swarm has lost quorum: only " + responding.size() + " of its " + managerCount() + " managers" + (responding.size() == 1 ? " responds (" : " respond (") + respondingNames + "), but " + quorumSize() + " are needed to change anything (" + String.join("; ", List.copyOf(unavailable.values())) + "). Bring another manager back online. If they are permanently lost, run: skep swarm recover";
+        return "the swarm has lost quorum: only " + responding.size() + " of its " + managerCount() + " managers"
+                + (responding.size() == 1 ? " responds (" : " respond (") + respondingNames + "), but " + quorumSize()
+                + " are needed to change anything (" + String.join("; ", List.copyOf(unavailable.values()))
+                + "). Bring another manager back online. If they are permanently lost, run: skep swarm recover";
     }
 
     private static String names(SortedSet<Address> hosts) {

@@ -31,7 +31,8 @@ public final class LeaveCheck {
                     host.label() + ": the host did not respond",
                     () -> Optional.of(Membership.of(HostEngines.reader(context, host)))));
         } catch (RemoteException e) {
-            context.progress(host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(e));
+            context.progress(
+                    host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(e));
             return Optional.empty();
         }
     }
@@ -39,6 +40,8 @@ public final class LeaveCheck {
     private static boolean isExpectedToRespond(ApplyContext context, Address host) {
         boolean engineStopped = context.observed(host.as("engine")) instanceof Observed.Present engine
                 && !Values.boolOf(engine.values(), "running").orElse(true);
-        return context.observed(host) instanceof Observed.Present && !context.observed(host).isStopped() && !engineStopped;
+        return context.observed(host) instanceof Observed.Present
+                && !context.observed(host).isStopped()
+                && !engineStopped;
     }
 }

@@ -144,20 +144,25 @@ public final class Managers {
         }
         return failures.isEmpty()
                 ? new SearchResult.NoSwarm()
-                : new SearchResult.Unavailable("no swarm manager responds: " + String.join("; ", failures), Optional.empty());
+                : new SearchResult.Unavailable(
+                        "no swarm manager responds: " + String.join("; ", failures), Optional.empty());
     }
 
     /**
      * Runs an operation through a manager. After a retryable failure, tries the next manager. If all of them fail,
      * retries for a while, because no manager serves requests during a leader election.
      */
-    public static <T> T execute(ApplyContext context, Operation<T> operation) throws RemoteException, InterruptedException {
+    public static <T> T execute(ApplyContext context, Operation<T> operation)
+            throws RemoteException, InterruptedException {
         return context.poll(
-                ELECTION_TIMEOUT, "no swarm manager completed the request", () -> Optional.of(executeOnce(context, operation)));
+                ELECTION_TIMEOUT,
+                "no swarm manager completed the request",
+                () -> Optional.of(executeOnce(context, operation)));
     }
 
     /** Runs an operation through the first manager that can complete it, trying each manager at most once. */
-    public static <T> T executeOnce(ApplyContext context, Operation<T> operation) throws RemoteException, InterruptedException {
+    public static <T> T executeOnce(ApplyContext context, Operation<T> operation)
+            throws RemoteException, InterruptedException {
         RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", false);
         for (Address host : candidateHosts(context)) {
             EngineReader engine;
@@ -181,7 +186,8 @@ public final class Managers {
     }
 
     // Reading first fails fast, whereas connecting would wait for a host that may never boot again.
-    private static EngineReader openManager(ApplyContext context, Address host) throws RemoteException, InterruptedException {
+    private static EngineReader openManager(ApplyContext context, Address host)
+            throws RemoteException, InterruptedException {
         EngineReader engine = HostEngines.reader(context, host);
         Optional<String> reason = unusableReason(context, host, Membership.of(engine));
         if (reason.isPresent()) {
@@ -250,13 +256,15 @@ public final class Managers {
             return Optional.of(Autolock.lockedMessage(host));
         } else if (!membership.manager()) {
             String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
-            return Optional.of(ObjectNames.displayName(host) + " is not currently a manager (" + membership.state() + ")" + detail);
+            return Optional.of(ObjectNames.displayName(host) + " is not currently a manager (" + membership.state()
+                    + ")" + detail);
         }
         if (membership.isLeaderless()) {
             return Optional.of(ObjectNames.displayName(host) + " reports no swarm leader");
         }
         return Cluster.id(context)
                 .filter(id -> !id.equals(membership.clusterId()))
-                .map(id -> ObjectNames.displayName(host) + " is a manager of a different swarm (" + membership.clusterId() + ", expected " + id + ")");
+                .map(id -> ObjectNames.displayName(host) + " is a manager of a different swarm ("
+                        + membership.clusterId() + ", expected " + id + ")");
     }
 }

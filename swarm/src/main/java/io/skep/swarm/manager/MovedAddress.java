@@ -34,13 +34,16 @@ public final class MovedAddress {
             return false;
         }
         if (configured.isEmpty()
-                && AdvertiseAddress.defaultAddress(context, host).filter(advertised::equals).isPresent()) {
+                && AdvertiseAddress.defaultAddress(context, host)
+                        .filter(advertised::equals)
+                        .isPresent()) {
             return false;
         }
         HostAddresses current = HostAddresses.of(context, host);
         return !current.addresses().isEmpty()
                 && (configured.isPresent()
-                        ? !current.resolve(NodeAddresses.ADVERTISE, configured.get()).equals(advertised)
+                        ? !current.resolve(NodeAddresses.ADVERTISE, configured.get())
+                                .equals(advertised)
                         : !current.contains(advertised));
     }
 }

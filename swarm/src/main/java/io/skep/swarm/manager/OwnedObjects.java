@@ -21,7 +21,8 @@ public final class OwnedObjects {
      * @param path the API path that lists all objects of the kind
      * @param toOwnedResource maps an object to the resource that its labels identify, if any
      */
-    public static List<OwnedResource> list(ReadContext context, ApiPath path, Function<ObjectNode, Optional<OwnedResource>> toOwnedResource)
+    public static List<OwnedResource> list(
+            ReadContext context, ApiPath path, Function<ObjectNode, Optional<OwnedResource>> toOwnedResource)
             throws RemoteException, InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> List.of();

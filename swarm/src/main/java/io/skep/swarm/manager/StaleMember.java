@@ -27,7 +27,8 @@ public final class StaleMember {
      *
      * @param clusterId the ID of this state's swarm; empty if there is none
      */
-    public static boolean isStale(ReadContext context, Membership membership, Optional<String> clusterId) throws InterruptedException {
+    public static boolean isStale(ReadContext context, Membership membership, Optional<String> clusterId)
+            throws InterruptedException {
         List<String> otherManagers = membership.managers().stream()
                 // The host may still list itself from when it was a manager.
                 .filter(address -> !address.equals(membership.address()))
@@ -44,7 +45,8 @@ public final class StaleMember {
         return true;
     }
 
-    private static boolean hasLeftPreviousSwarm(ReadContext context, Address host, Optional<String> clusterId) throws InterruptedException {
+    private static boolean hasLeftPreviousSwarm(ReadContext context, Address host, Optional<String> clusterId)
+            throws InterruptedException {
         if (context.observed(host) instanceof Observed.Absent) {
             return true;
         }

@@ -39,7 +39,8 @@ final class ConfigNetworkSchema {
                     optional("subnet", TEXT, "The subnet on these hosts, such as 10.7.0.0/24.")
                             .replacing(),
                     optional("gateway", TEXT, NetworkSchema.GATEWAY_DESCRIPTION).replacing(),
-                    optional("ip_range", TEXT, NetworkSchema.IP_RANGE_DESCRIPTION).replacing(),
+                    optional("ip_range", TEXT, NetworkSchema.IP_RANGE_DESCRIPTION)
+                            .replacing(),
                     AUX_ADDRESSES,
                     optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),

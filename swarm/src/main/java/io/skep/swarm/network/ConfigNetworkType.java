@@ -33,7 +33,8 @@ public final class ConfigNetworkType implements ResourceType {
 
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {
-        return new ClusterBlock(new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::normalize);
+        return new ClusterBlock(
+                new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::normalize);
     }
 
     @Override
@@ -66,10 +67,11 @@ public final class ConfigNetworkType implements ResourceType {
             }
             try {
                 Optional<ObjectNode> network = ConfigNetworks.find(HostEngines.reader(context, host), name);
-                Optional<String> foreignReason =
-                        network.flatMap(existing -> OwnerLabels.unmanagedReason(existing.path("Labels"), context.ownership()));
+                Optional<String> foreignReason = network.flatMap(
+                        existing -> OwnerLabels.unmanagedReason(existing.path("Labels"), context.ownership()));
                 if (foreignReason.isPresent()) {
-                    return new Observed.Foreign("network " + name + " exists on " + ObjectNames.displayName(host) + ", but " + foreignReason.get());
+                    return new Observed.Foreign("network " + name + " exists on " + ObjectNames.displayName(host)
+                            + ", but " + foreignReason.get());
                 }
                 Optional<Entries> hostSettings = network.map(ConfigNetworks::observedValues);
                 settings = settings.or(() -> hostSettings);

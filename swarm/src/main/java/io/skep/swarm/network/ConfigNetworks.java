@@ -102,16 +102,17 @@ public final class ConfigNetworks {
         for (Resource each : configNetworks) {
             resources.put(each.address(), withResolvedHosts(each, resources));
         }
-        resources.replaceAll(
-                (address, resource) -> address.kind().equals("network") ? withConfigDependencies(resource, configNetworks) : resource);
+        resources.replaceAll((address, resource) ->
+                address.kind().equals("network") ? withConfigDependencies(resource, configNetworks) : resource);
     }
 
     private static Resource withConfigDependencies(Resource network, List<Resource> configNetworks) {
         Optional<String> configFrom = Values.textOf(network.spec(), NetworkDocument.CONFIG_FROM);
         TreeSet<Address> dependencies = new TreeSet<>(network.dependencies());
         configNetworks.stream()
-                .filter(each ->
-                        configFrom.filter(name(each.address(), each.spec())::equals).isPresent())
+                .filter(each -> configFrom
+                        .filter(name(each.address(), each.spec())::equals)
+                        .isPresent())
                 .forEach(each -> dependencies.add(each.address()));
         return withDependencies(network, dependencies);
     }
@@ -126,7 +127,8 @@ public final class ConfigNetworks {
         TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
         hosts.forEach(host -> dependencies.add(host.as("engine")));
         dependencies.retainAll(resources.keySet());
-        return withDependencies(resource.withSpec(resource.spec().with(ConfigNetworkSchema.HOSTS, toHostsValue(hosts))), dependencies);
+        return withDependencies(
+                resource.withSpec(resource.spec().with(ConfigNetworkSchema.HOSTS, toHostsValue(hosts))), dependencies);
     }
 
     private static Resource withDependencies(Resource resource, SortedSet<Address> dependencies) {
@@ -135,8 +137,11 @@ public final class ConfigNetworks {
 
     /** Returns the hosts as the value of a spec's {@code hosts} attribute. */
     static Value toHostsValue(List<Address> hosts) {
-        return Values.texts(
-                hosts.stream().map(ConfigNetworks::toReference).sorted().distinct().toList());
+        return Values.texts(hosts.stream()
+                .map(ConfigNetworks::toReference)
+                .sorted()
+                .distinct()
+                .toList());
     }
 
     private static String toReference(Address host) {

@@ -29,7 +29,8 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
 
     @Override
     public String title() {
-        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + ObjectNames.displayName(target());
+        return "Create config network " + ConfigNetworks.name(address, spec) + " on "
+                + ObjectNames.displayName(target());
     }
 
     @Override
@@ -43,10 +44,13 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
                 existing.flatMap(network -> OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership()));
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.displayName(target()) + ": network " + name + " already exists, but " + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm " + name + "`",
+                    ObjectNames.displayName(target()) + ": network " + name + " already exists, but "
+                            + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm "
+                            + name + "`",
                     false);
         }
-        boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network).equals(ConfigNetworks.observedValues(request)))
+        boolean upToDate = existing.filter(network ->
+                        ConfigNetworks.observedValues(network).equals(ConfigNetworks.observedValues(request)))
                 .isPresent();
         if (!upToDate) {
             if (existing.isPresent()) {

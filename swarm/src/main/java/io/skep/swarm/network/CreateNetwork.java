@@ -51,7 +51,8 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
 
     private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
-        RefreshTarget lookupTarget = new RefreshTarget(address, Optional.empty(), Optional.empty(), context.outputs(address));
+        RefreshTarget lookupTarget =
+                new RefreshTarget(address, Optional.empty(), Optional.empty(), context.outputs(address));
         Optional<ObjectNode> existing = Networks.find(manager, context, lookupTarget);
         if (existing.isEmpty()) {
             ObjectNode request = NetworkDocument.createRequest(address, desired, context.ownership());
@@ -62,13 +63,16 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
             existing = Networks.find(manager, context, lookupTarget);
         }
         ObjectNode network = existing.orElseThrow(() -> new RemoteException(
-                manager.host() + ": network " + ObjectNames.dockerName(address) + " was not found after it was created", true));
+                manager.host() + ": network " + ObjectNames.dockerName(address) + " was not found after it was created",
+                true));
         Optional<String> foreignReason = isOwnUnlabeledNetwork(desired, network)
                 ? Optional.empty()
                 : Networks.foreignReason(context, address, context.outputs(address), network);
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "Network " + ObjectNames.dockerName(address) + " already exists in the swarm, but " + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm " + ObjectNames.dockerName(address) + "`",
+                    "Network " + ObjectNames.dockerName(address) + " already exists in the swarm, but "
+                            + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm "
+                            + ObjectNames.dockerName(address) + "`",
                     false);
         }
         return NetworkDocument.managedOutputs(awaitAllocation(manager, context, network), Entries.NONE);
@@ -88,7 +92,10 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
             if (!backoff.awaitNext()) {
                 manager.delete(path);
                 throw new RemoteException(
-                        "The swarm did not allocate addresses for network " + ObjectNames.dockerName(address) + ", so skep removed the network. Its subnet may already be in use." + " Docker Engine 28.5 also does not accept IPv6 subnets." + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
+                        "The swarm did not allocate addresses for network " + ObjectNames.dockerName(address)
+                                + ", so skep removed the network. Its subnet may already be in use."
+                                + " Docker Engine 28.5 also does not accept IPv6 subnets."
+                                + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
                         false);
             }
             network = manager.getObject(path);

@@ -26,12 +26,15 @@ final class Ingress {
     static void removeDefault(ApplyContext context, Address address) throws RemoteException, InterruptedException {
         Optional<String> removedId = Managers.execute(context, manager -> {
             Optional<ObjectNode> existing = NetworkDocument.findIngress(manager);
-            if (existing.isEmpty() || OwnerLabels.address(existing.get().path("Labels")).equals(address.toString())) {
+            if (existing.isEmpty()
+                    || OwnerLabels.address(existing.get().path("Labels")).equals(address.toString())) {
                 return Optional.empty();
             }
             if (!OwnerLabels.address(existing.get().path("Labels")).isEmpty()) {
                 throw new RemoteException(
-                        "Network " + Networks.name(existing.get()) + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from " + ObjectNames.displayName(address),
+                        "Network " + Networks.name(existing.get())
+                                + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from "
+                                + ObjectNames.displayName(address),
                         false);
             }
             manager.delete(ApiPath.to("/networks", Networks.id(existing.get())));
@@ -44,6 +47,9 @@ final class Ingress {
 
     /** Returns the request that creates the same ingress network as the engine does when it initializes a swarm. */
     static ObjectNode defaultRequest() {
-        return EngineJson.object().put("Name", "ingress").put("Driver", "overlay").put("Ingress", true);
+        return EngineJson.object()
+                .put("Name", "ingress")
+                .put("Driver", "overlay")
+                .put("Ingress", true);
     }
 }

@@ -48,7 +48,8 @@ public record LeaveDeposedNetwork(Address address) implements Step {
             return Entries.NONE;
         }
         String currentId = RemoveDeposedNetwork.currentId(context, address);
-        List<String> updatingServices = Managers.execute(context, manager -> detachServices(manager, context, currentId));
+        List<String> updatingServices =
+                Managers.execute(context, manager -> detachServices(manager, context, currentId));
         for (String service : updatingServices) {
             context.poll(
                     TIMEOUT,
@@ -70,7 +71,8 @@ public record LeaveDeposedNetwork(Address address) implements Step {
         for (ObjectNode service : manager.list(ApiPath.to(SERVICES))) {
             JsonNode labels = service.path("Spec").path("Labels");
             String id = service.path("ID").asString("");
-            boolean managed = OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty();
+            boolean managed =
+                    OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty();
             boolean updated = managed
                     && manager.updateSpec(
                             ApiPath.to(SERVICES, id),
@@ -111,9 +113,11 @@ public record LeaveDeposedNetwork(Address address) implements Step {
         return spec;
     }
 
-    private Optional<Boolean> checkUpdateCompleted(EngineApi manager, String id) throws RemoteException, InterruptedException {
+    private Optional<Boolean> checkUpdateCompleted(EngineApi manager, String id)
+            throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = manager.find(ApiPath.to(SERVICES, id));
-        JsonNode status = service.isEmpty() ? EngineJson.object() : service.get().path("UpdateStatus");
+        JsonNode status =
+                service.isEmpty() ? EngineJson.object() : service.get().path("UpdateStatus");
         String state = status.path("State").asString("completed");
         if (state.equals("updating")) {
             return Optional.empty();
@@ -121,7 +125,11 @@ public record LeaveDeposedNetwork(Address address) implements Step {
             return Optional.of(true);
         }
         throw new RemoteException(
-                "Service " + service.map(each -> each.path("Spec").path("Name").asString("")).orElse(id) + " did not detach from the deposed network " + ObjectNames.dockerName(address) + ". Its update state is " + state + ": " + status.path("Message").asString(""),
+                "Service "
+                        + service.map(each -> each.path("Spec").path("Name").asString(""))
+                                .orElse(id) + " did not detach from the deposed network "
+                        + ObjectNames.dockerName(address) + ". Its update state is " + state + ": "
+                        + status.path("Message").asString(""),
                 false);
     }
 }

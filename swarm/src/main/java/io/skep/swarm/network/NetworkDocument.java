@@ -44,7 +44,8 @@ final class NetworkDocument {
         Entries options = Values.entriesOf(body, "options");
         String mtu = Values.textOf(options, NetworkValidator.MTU_OPTION).orElse("");
         return mtu.matches("\\d{1,9}")
-                ? normalized.with("mtu", Values.number(Integer.parseInt(mtu)))
+                ? normalized
+                        .with("mtu", Values.number(Integer.parseInt(mtu)))
                         .with("options", options.with(NetworkValidator.MTU_OPTION, Value.NOTHING))
                 : normalized;
     }
@@ -59,7 +60,8 @@ final class NetworkDocument {
     /** Returns the swarm-scoped networks that match an Engine API filter. */
     static List<ObjectNode> listFiltered(EngineReader manager, String filter, String text)
             throws RemoteException, InterruptedException {
-        return listSwarmScoped(manager, ApiPath.to("/networks").withFilters(new TreeMap<>(Map.of(filter, List.of(text)))));
+        return listSwarmScoped(
+                manager, ApiPath.to("/networks").withFilters(new TreeMap<>(Map.of(filter, List.of(text)))));
     }
 
     /** Returns the ingress network, if there is one. */
@@ -116,7 +118,8 @@ final class NetworkDocument {
 
     /** Converts a network from the Engine API to spec attributes. */
     static Entries observedValues(JsonNode network) {
-        Entries options = new ObservedValues().map("options", network.path("Options")).entries();
+        Entries options =
+                new ObservedValues().map("options", network.path("Options")).entries();
         Entries userOptions = Values.entriesOf(options, "options");
         for (String excluded : EXCLUDED_OPTIONS) {
             userOptions = userOptions.with(excluded, Value.NOTHING);

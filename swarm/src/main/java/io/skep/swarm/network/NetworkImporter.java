@@ -22,9 +22,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts the networks of a running swarm to topology resources. Does not modify the swarm. */
 public final class NetworkImporter {
 
-    private static final NonDefaultValues NON_DEFAULT_VALUES = new NonDefaultValues(Map.of("ipam_driver", Values.text("default")));
+    private static final NonDefaultValues NON_DEFAULT_VALUES =
+            new NonDefaultValues(Map.of("ipam_driver", Values.text("default")));
     private static final Set<String> IGNORED_PATHS = Set.of(
-            "/Options/com.docker.network.driver.overlay.vxlanid_list", "/Options/" + NetworkValidator.MTU_OPTION, "/Driver");
+            "/Options/com.docker.network.driver.overlay.vxlanid_list",
+            "/Options/" + NetworkValidator.MTU_OPTION,
+            "/Driver");
 
     private NetworkImporter() {}
 

@@ -49,7 +49,8 @@ final class NetworkRemover {
         return remove(context, address, shouldRemove, ROLLING_UPDATE_TIMEOUT);
     }
 
-    private static Entries remove(ApplyContext context, Address address, Predicate<String> shouldRemove, Duration timeout)
+    private static Entries remove(
+            ApplyContext context, Address address, Predicate<String> shouldRemove, Duration timeout)
             throws RemoteException, InterruptedException {
         if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
@@ -61,7 +62,8 @@ final class NetworkRemover {
                 timeout,
                 "Network " + name + " could not be removed",
                 () -> Optional.of(Managers.executeOnce(context, manager -> {
-                    removed.addAll(deleteMatching(manager, Networks.findAll(manager, context, address), shouldRemove, detached));
+                    removed.addAll(deleteMatching(
+                            manager, Networks.findAll(manager, context, address), shouldRemove, detached));
                     return true;
                 })));
         for (String id : removed) {
@@ -93,9 +95,11 @@ final class NetworkRemover {
      * unmanaged service may use it indefinitely.
      */
     private static RemoteException classifyError(EngineError error, boolean detached) {
-        boolean inUse = error.engineMessage().contains("in use") || error.engineMessage().contains("active endpoints");
+        boolean inUse = error.engineMessage().contains("in use")
+                || error.engineMessage().contains("active endpoints");
         return inUse
-                ? new RemoteException(ErrorText.of(error), !detached || !error.engineMessage().contains("by service"), error)
+                ? new RemoteException(
+                        ErrorText.of(error), !detached || !error.engineMessage().contains("by service"), error)
                 : error;
     }
 
@@ -109,7 +113,8 @@ final class NetworkRemover {
         }
     }
 
-    private static void awaitRemovalOnNode(ApplyContext context, Address node, String name, String id) throws InterruptedException {
+    private static void awaitRemovalOnNode(ApplyContext context, Address node, String name, String id)
+            throws InterruptedException {
         try {
             context.poll(
                     NODE_TIMEOUT,

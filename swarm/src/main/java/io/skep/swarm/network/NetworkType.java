@@ -66,16 +66,19 @@ public final class NetworkType implements ResourceType {
         if (network.isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<String> foreignReason = Networks.foreignReason(context, target.address(), target.outputs(), network.get());
+        Optional<String> foreignReason =
+                Networks.foreignReason(context, target.address(), target.outputs(), network.get());
         return foreignReason.isPresent()
-                ? new Observed.Foreign("network " + ObjectNames.dockerName(target.address()) + " exists, but " + foreignReason.get())
+                ? new Observed.Foreign(
+                        "network " + ObjectNames.dockerName(target.address()) + " exists, but " + foreignReason.get())
                 : new Observed.Present(
                         NetworkDocument.observedValues(network.get()),
                         NetworkDocument.managedOutputs(network.get(), target.outputs()));
     }
 
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         return Optional.of(AdoptionCheck.of(
                 this,
                 context,

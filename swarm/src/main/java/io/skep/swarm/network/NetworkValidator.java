@@ -41,7 +41,10 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         Entries body = block.body();
         boolean hasPoolBlocks = !Values.itemsOf(body, AddressPools.BLOCK).isEmpty();
         if (hasPoolBlocks && Values.textOf(body, "subnet").isPresent()) {
-            reportError(block, "subnet", "has both a subnet attribute and a pool block. Use one pool block for each subnet.");
+            reportError(
+                    block,
+                    "subnet",
+                    "has both a subnet attribute and a pool block. Use one pool block for each subnet.");
         }
         List<Entries> pools = AddressPools.of(body);
         for (int index = 0; index < pools.size(); index++) {
@@ -75,7 +78,8 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                 reportError(
                         block,
                         key,
-                        "cannot set " + key + " together with config_from. Set it on the network that config_from refers to.");
+                        "cannot set " + key
+                                + " together with config_from. Set it on the network that config_from refers to.");
             }
         }
         if (Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
@@ -90,31 +94,52 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         Optional<String> subnet = Values.textOf(pool, "subnet");
         Optional<Cidr> cidr = subnet.flatMap(Cidr::parse);
         if (subnet.isPresent() && cidr.isEmpty()) {
-            reportError(block, pathPrefix + "subnet", "has an invalid subnet \"" + subnet.get() + "\". Use CIDR notation, such as 10.7.0.0/24.");
+            reportError(
+                    block,
+                    pathPrefix + "subnet",
+                    "has an invalid subnet \"" + subnet.get() + "\". Use CIDR notation, such as 10.7.0.0/24.");
         } else if (subnet.isPresent()
                 && !subnet.get().equals(cidr.orElseThrow().toString())
                 && !cidr.get().isIpv6()) {
             reportError(
                     block,
                     pathPrefix + "subnet",
-                    "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use " + cidr.get() + ".");
+                    "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use "
+                            + cidr.get() + ".");
         }
         validateWithinSubnet(block, pathPrefix, pool, "gateway", "a single address, such as 10.7.0.1", cidr);
-        validateWithinSubnet(block, pathPrefix, pool, "ip_range", "a range in CIDR notation, such as 10.7.0.128/25", cidr);
-        for (Value address : Values.entriesOf(pool, AddressPools.AUX_ADDRESSES).entries().values()) {
+        validateWithinSubnet(
+                block, pathPrefix, pool, "ip_range", "a range in CIDR notation, such as 10.7.0.128/25", cidr);
+        for (Value address :
+                Values.entriesOf(pool, AddressPools.AUX_ADDRESSES).entries().values()) {
             Entries singleAddress = pool.with(AddressPools.AUX_ADDRESSES, address);
-            validateWithinSubnet(block, pathPrefix, singleAddress, AddressPools.AUX_ADDRESSES, "a single address for each name, such as 10.7.0.2", cidr);
+            validateWithinSubnet(
+                    block,
+                    pathPrefix,
+                    singleAddress,
+                    AddressPools.AUX_ADDRESSES,
+                    "a single address for each name, such as 10.7.0.2",
+                    cidr);
         }
     }
 
-    private static void validateWithinSubnet(EvaluatedBlock block, String pathPrefix, Entries pool, String key, String expectedFormat, Optional<Cidr> subnet) {
+    private static void validateWithinSubnet(
+            EvaluatedBlock block,
+            String pathPrefix,
+            Entries pool,
+            String key,
+            String expectedFormat,
+            Optional<Cidr> subnet) {
         Optional<String> text = Values.textOf(pool, key);
         if (text.isEmpty()) {
             return;
         }
         Optional<Cidr> parsed = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::parseAddress);
         if (parsed.isEmpty()) {
-            reportError(block, pathPrefix + key, "has an invalid " + key + " \"" + text.get() + "\". Use " + expectedFormat + ".");
+            reportError(
+                    block,
+                    pathPrefix + key,
+                    "has an invalid " + key + " \"" + text.get() + "\". Use " + expectedFormat + ".");
         } else if (!pool.entries().containsKey("subnet")) {
             reportError(block, pathPrefix + key, "sets " + key + " without a subnet. Add the subnet that contains it.");
         } else if (subnet.isPresent() && !subnet.get().contains(parsed.get())) {
@@ -128,12 +153,14 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     private static void validateIpv6(EvaluatedBlock block, List<Cidr> subnets) {
         boolean ipv6Enabled = Values.boolOf(block.body(), "ipv6").orElse(false);
         boolean hasIpv6Subnet = subnets.stream().anyMatch(Cidr::isIpv6);
-        boolean allSubnetsKnown = subnets.size() == AddressPools.of(block.body()).size();
+        boolean allSubnetsKnown =
+                subnets.size() == AddressPools.of(block.body()).size();
         if (ipv6Enabled && !hasIpv6Subnet && allSubnetsKnown) {
             reportError(
                     block,
                     "ipv6",
-                    "enables ipv6 but has no IPv6 subnet, and a swarm does not allocate one." + " Add pool { subnet = \"fd00:7::/64\" }.");
+                    "enables ipv6 but has no IPv6 subnet, and a swarm does not allocate one."
+                            + " Add pool { subnet = \"fd00:7::/64\" }.");
         } else if (hasIpv6Subnet && !ipv6Enabled) {
             reportError(block, AddressPools.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
         }
@@ -143,8 +170,10 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         int minimum = Values.boolOf(block.body(), "ipv6").orElse(false) ? MIN_IPV6_MTU : MIN_MTU;
         Values.longOf(block.body(), "mtu")
                 .filter(mtu -> mtu < minimum || mtu > MAX_MTU)
-                .ifPresent(mtu ->
-                        reportError(block, "mtu", "has an mtu of " + mtu + ". It must be between " + minimum + " and " + MAX_MTU + "."));
+                .ifPresent(mtu -> reportError(
+                        block,
+                        "mtu",
+                        "has an mtu of " + mtu + ". It must be between " + minimum + " and " + MAX_MTU + "."));
         if (Values.longOf(block.body(), "mtu").isPresent()
                 && Values.textMapOf(block.body(), "options").containsKey(MTU_OPTION)) {
             reportError(block, "mtu", "sets both mtu and the option " + MTU_OPTION + ". Remove the option.");

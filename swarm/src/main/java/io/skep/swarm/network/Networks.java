@@ -60,8 +60,10 @@ public final class Networks {
      */
     private static List<ObjectNode> candidates(EngineReader manager, Address address)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> candidates = new ArrayList<>(NetworkDocument.listFiltered(manager, "name", ObjectNames.dockerName(address)));
-        for (ObjectNode labeled : NetworkDocument.listFiltered(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
+        List<ObjectNode> candidates =
+                new ArrayList<>(NetworkDocument.listFiltered(manager, "name", ObjectNames.dockerName(address)));
+        for (ObjectNode labeled :
+                NetworkDocument.listFiltered(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
             if (candidates.stream().noneMatch(existing -> id(existing).equals(id(labeled)))) {
                 candidates.add(labeled);
             }
@@ -118,10 +120,12 @@ public final class Networks {
      * Returns the reason why a network with the resource's name is not managed by this state, or empty if it is
      * managed.
      */
-    static Optional<String> foreignReason(ReadContext context, Address address, Entries storedOutputs, ObjectNode network) {
+    static Optional<String> foreignReason(
+            ReadContext context, Address address, Entries storedOutputs, ObjectNode network) {
         return isFromInterruptedCreate(context, address, network)
                 ? Optional.empty()
-                : OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership(), storedOutputs, NetworkType.ID, id(network));
+                : OwnerLabels.unmanagedReason(
+                        network.path("Labels"), context.ownership(), storedOutputs, NetworkType.ID, id(network));
     }
 
     /**
@@ -147,7 +151,8 @@ public final class Networks {
     }
 
     /** Returns the IDs of the networks that a spec refers to, keyed by reference. */
-    public static SortedMap<String, String> resolveIds(EngineReader manager, ReadContext context, List<String> references)
+    public static SortedMap<String, String> resolveIds(
+            EngineReader manager, ReadContext context, List<String> references)
             throws RemoteException, InterruptedException {
         TreeMap<String, String> ids = new TreeMap<>();
         for (String reference : references) {
@@ -158,8 +163,9 @@ public final class Networks {
                     reference,
                     find(manager, context, target)
                             .map(Networks::id)
-                            .orElseThrow(() ->
-                                    new RemoteException("Network " + ObjectNames.dockerName(address) + " does not exist in the swarm", false)));
+                            .orElseThrow(() -> new RemoteException(
+                                    "Network " + ObjectNames.dockerName(address) + " does not exist in the swarm",
+                                    false)));
         }
         return ids;
     }
@@ -170,7 +176,8 @@ public final class Networks {
      */
     public static Set<String> deposedIds(ReadContext context, List<String> references) {
         Set<String> ids = new HashSet<>();
-        references.forEach(reference -> ids.addAll(deposedIds(context, ObjectNames.resolveReference("network", reference))));
+        references.forEach(
+                reference -> ids.addAll(deposedIds(context, ObjectNames.resolveReference("network", reference))));
         return ids;
     }
 
@@ -190,7 +197,8 @@ public final class Networks {
             Address address = ObjectNames.resolveReference("network", reference);
             Optional<String> currentId = Values.textOf(context.outputs(address), NetworkType.ID);
             boolean moved = currentId.isEmpty() || attached.contains(currentId.get());
-            deposedIds(context, address).forEach(deposedId -> referencesById.put(deposedId, moved ? reference : deposedId));
+            deposedIds(context, address)
+                    .forEach(deposedId -> referencesById.put(deposedId, moved ? reference : deposedId));
             currentId.ifPresent(id -> referencesById.put(id, reference));
         }
         return referencesById;

@@ -23,7 +23,8 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsa
     /** Returns the subnets of an overlay network that uses the default IPAM driver, or empty for any other network. */
     public static Optional<PlannedSubnets> of(PlanContext plan, Address network) {
         Entries spec = plan.spec(network).orElse(Entries.NONE);
-        boolean defaultOverlay = isUnsetOrEquals(spec, "driver", "overlay") && isUnsetOrEquals(spec, "ipam_driver", "default");
+        boolean defaultOverlay =
+                isUnsetOrEquals(spec, "driver", "overlay") && isUnsetOrEquals(spec, "ipam_driver", "default");
         if (!defaultOverlay) {
             return Optional.empty();
         }
@@ -37,7 +38,8 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsa
         for (Entries pool : pools) {
             Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(each -> !each.isIpv6());
             if (subnet.isPresent()) {
-                usableAddresses += countUsable(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
+                usableAddresses +=
+                        countUsable(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
             }
         }
         List<Cidr> subnets = pools.stream()
@@ -50,7 +52,10 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsa
     public String format() {
         return String.join(
                 " and ",
-                subnets.stream().filter(each -> !each.isIpv6()).map(Cidr::toString).toList());
+                subnets.stream()
+                        .filter(each -> !each.isIpv6())
+                        .map(Cidr::toString)
+                        .toList());
     }
 
     private static boolean isUnsetOrEquals(Entries spec, String key, String expected) {

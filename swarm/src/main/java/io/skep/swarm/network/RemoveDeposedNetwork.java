@@ -33,7 +33,8 @@ public record RemoveDeposedNetwork(Address address) implements Step {
     /** Returns the ID of the resource's current network. */
     static String currentId(ApplyContext context, Address address) throws RemoteException {
         return Values.textOf(context.outputs(address), NetworkType.ID)
-                .orElseThrow(() ->
-                        new RemoteException("Cannot determine which network of " + address + " to keep, because the state has no ID for it", false));
+                .orElseThrow(() -> new RemoteException(
+                        "Cannot determine which network of " + address + " to keep, because the state has no ID for it",
+                        false));
     }
 }

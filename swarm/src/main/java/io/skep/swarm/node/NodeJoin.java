@@ -87,8 +87,9 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /** Returns whether the host is already a node that this run or an earlier one drains for an engine change. */
     private boolean needsUpgradeCheck() {
-        return resumedOutputs().filter(outputs ->
-                        EngineOutage.isPlanned(context, address) || PreDrainSnapshot.fromOutputs(outputs).isPresent())
+        return resumedOutputs()
+                .filter(outputs -> EngineOutage.isPlanned(context, address)
+                        || PreDrainSnapshot.fromOutputs(outputs).isPresent())
                 .isPresent();
     }
 

@@ -54,11 +54,18 @@ final class NodeRefresher {
             }
             case Managers.SearchResult.NoSwarm() -> observeWithoutSwarm(context, node, localView, storedId);
             case Managers.SearchResult.Unavailable(String reason, var _) ->
-                storedId.isEmpty() && localView instanceof LocalView.NoEngine ? new Observed.Absent() : new Observed.Unreachable(reason);
+                storedId.isEmpty() && localView instanceof LocalView.NoEngine
+                        ? new Observed.Absent()
+                        : new Observed.Unreachable(reason);
         };
     }
 
-    private static Observed refreshStored(Managers.SearchResult.Reached manager, ReadContext context, RefreshTarget target, String id, LocalView localView)
+    private static Observed refreshStored(
+            Managers.SearchResult.Reached manager,
+            ReadContext context,
+            RefreshTarget target,
+            String id,
+            LocalView localView)
             throws RemoteException, InterruptedException {
         Optional<ObjectNode> entry = manager.engine().find(NodeDocument.path(id));
         if (entry.isEmpty()) {
@@ -72,13 +79,19 @@ final class NodeRefresher {
                 .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();
         if (unlockable && autolockUnmanaged && !NodeDocument.mayBeLocked(target.spec())) {
-            return new Observed.Unreachable(ObjectNames.displayName(target.address()) + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block" + " and run `skep apply` to unlock it");
+            return new Observed.Unreachable(ObjectNames.displayName(target.address())
+                    + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block"
+                    + " and run `skep apply` to unlock it");
         }
-        boolean joined = locked ? unlockable : isSameNode(localView, id, entry.get()) && !hasMoved(context, target, localView);
+        boolean joined =
+                locked ? unlockable : isSameNode(localView, id, entry.get()) && !hasMoved(context, target, localView);
         return new Observed.Present(
-                withStaleAddress(NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView),
+                withStaleAddress(
+                        NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView),
                 ManualDrain.carryOver(
-                        target.outputs(), entry.get(), PreDrainSnapshot.carryOver(target.outputs(), NodeDocument.outputs(entry.get()))));
+                        target.outputs(),
+                        entry.get(),
+                        PreDrainSnapshot.carryOver(target.outputs(), NodeDocument.outputs(entry.get()))));
     }
 
     /**
@@ -94,24 +107,29 @@ final class NodeRefresher {
         ObjectNode entry = EngineJson.object();
         entry.putObject("Spec").put("Role", "worker");
         return new Observed.Present(
-                NodeDocument.observedValues(entry, false, false, target), target.outputs().with("role", Values.text("worker")));
+                NodeDocument.observedValues(entry, false, false, target),
+                target.outputs().with("role", Values.text("worker")));
     }
 
     private static Entries withStaleAddress(Entries values, ObjectNode entry, LocalView localView) {
-        Optional<String> staleAddress =
-                localView instanceof LocalView.Reported(Membership membership) ? StaleAddress.of(entry, membership) : Optional.empty();
-        return staleAddress.map(address -> values.with(NodeDocument.FORMER_ADDRESS, Values.text(address)))
+        Optional<String> staleAddress = localView instanceof LocalView.Reported(Membership membership)
+                ? StaleAddress.of(entry, membership)
+                : Optional.empty();
+        return staleAddress
+                .map(address -> values.with(NodeDocument.FORMER_ADDRESS, Values.text(address)))
                 .orElse(values);
     }
 
     /** Returns whether the host no longer has the address that the node advertises. */
-    private static boolean hasMoved(ReadContext context, RefreshTarget target, LocalView localView) throws RemoteException, InterruptedException {
+    private static boolean hasMoved(ReadContext context, RefreshTarget target, LocalView localView)
+            throws RemoteException, InterruptedException {
         return localView instanceof LocalView.Reported(Membership membership)
                 && MovedAddress.hasMoved(context, target.address().as("host"), membership, target.spec());
     }
 
     /** Refreshes a node whose ID is not in the state. An interrupted join is detected from the host's own view. */
-    private static Observed discover(ReadContext context, Managers.SearchResult.Reached reached, RefreshTarget target, LocalView localView)
+    private static Observed discover(
+            ReadContext context, Managers.SearchResult.Reached reached, RefreshTarget target, LocalView localView)
             throws RemoteException, InterruptedException {
         return switch (localView) {
             case LocalView.NoEngine() -> {
@@ -133,18 +151,22 @@ final class NodeRefresher {
                 if (entry.isPresent()) {
                     yield present(entry.get(), target, localView);
                 }
-                yield StaleMember.isStale(context, membership, clusterId) ? new Observed.Absent() : foreign(target.address(), membership);
+                yield StaleMember.isStale(context, membership, clusterId)
+                        ? new Observed.Absent()
+                        : foreign(target.address(), membership);
             }
         };
     }
 
-    private static Observed observeWithoutSwarm(ReadContext context, Address node, LocalView localView, Optional<String> storedId)
+    private static Observed observeWithoutSwarm(
+            ReadContext context, Address node, LocalView localView, Optional<String> storedId)
             throws InterruptedException {
         return switch (localView) {
             case LocalView.NoEngine() -> new Observed.Absent();
             case LocalView.Unreachable(String reason) -> new Observed.Unreachable(reason);
             case LocalView.Reported(Membership membership) -> {
-                boolean isStoredNode = storedId.filter(membership.nodeId()::equals).isPresent();
+                boolean isStoredNode =
+                        storedId.filter(membership.nodeId()::equals).isPresent();
                 yield membership.isInactive()
                                 || membership.isJoinIncomplete()
                                 || isStoredNode
@@ -157,7 +179,8 @@ final class NodeRefresher {
 
     private static Observed present(ObjectNode entry, RefreshTarget target, LocalView localView) {
         return new Observed.Present(
-                withStaleAddress(NodeDocument.observedValues(entry, true, false, target), entry, localView), NodeDocument.outputs(entry));
+                withStaleAddress(NodeDocument.observedValues(entry, true, false, target), entry, localView),
+                NodeDocument.outputs(entry));
     }
 
     private static boolean isSameNode(LocalView localView, String id, ObjectNode entry) {
@@ -168,13 +191,16 @@ final class NodeRefresher {
             // An engine that is still starting cannot report its node ID, but the managers still list it as ready.
             case LocalView.Reported(Membership membership) ->
                 membership.nodeId().equals(id)
-                        || (membership.isNodeIdUnknown() && NodeDocument.state(entry).equals("ready"));
+                        || (membership.isNodeIdUnknown()
+                                && NodeDocument.state(entry).equals("ready"));
         };
     }
 
     private static Observed foreign(Address node, Membership membership) {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
-        return new Observed.Foreign(ObjectNames.displayName(node) + " is in a swarm that skep did not create (" + membership.state() + detail + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
+        return new Observed.Foreign(ObjectNames.displayName(node) + " is in a swarm that skep did not create ("
+                + membership.state() + detail
+                + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
     }
 
     private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {

@@ -54,7 +54,6 @@ import java.util.function.Function;
  */
 public final class NodeType implements ResourceType {
 
-
     /** The schema of a host's {@code swarm} block. */
     public static final Schema BLOCK_SCHEMA = Schema.of(
             required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "Manager or worker."),
@@ -166,12 +165,14 @@ public final class NodeType implements ResourceType {
 
     /** Imports a node of a manually created swarm, provided that its ID or host name is the one that the user gave. */
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         Observed observed = read(context, target);
         return Optional.of(
-                observed instanceof Observed.Present(Entries _, Entries outputs) && !NodeDocument.hasIdOrHostname(outputs, id)
-                        ? new Observed.Foreign(
-                                "the host's node ID is " + NodeDocument.id(outputs).orElse("?"))
+                observed instanceof Observed.Present(Entries _, Entries outputs)
+                                && !NodeDocument.hasIdOrHostname(outputs, id)
+                        ? new Observed.Foreign("the host's node ID is "
+                                + NodeDocument.id(outputs).orElse("?"))
                         : observed);
     }
 

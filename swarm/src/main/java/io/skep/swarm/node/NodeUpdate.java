@@ -47,7 +47,9 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         boolean notInState = context.change(address) instanceof Change.Create;
         if (dependency.address().equals(Cluster.ADDRESS)) {
             // A swarm that was initialized but not stored is completed through its managers.
-            return dependency instanceof Change.Create && locksOnRestart() ? List.of(new UnlockNode(address)) : List.of();
+            return dependency instanceof Change.Create && locksOnRestart()
+                    ? List.of(new UnlockNode(address))
+                    : List.of();
         }
         List<Step> steps = new ArrayList<>();
         if (dependency.address().kind().equals(EngineOutage.ENGINE)) {
@@ -147,13 +149,15 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     /** An engine that the plan restarts is checked by its own steps. That does not cover a reboot by the driver, in this run or an unfinished one. */
     private boolean needsEngineCheck() {
         Address address = change.address();
-        return EngineOutage.describe(context.change(address.as(EngineOutage.HOST))).isPresent()
+        return EngineOutage.describe(context.change(address.as(EngineOutage.HOST)))
+                        .isPresent()
                 || (needsUpgradeCheck() && !EngineOutage.isPlanned(context, address));
     }
 
     /** Returns whether the node is locked, or may be after its engine or host has been changed. */
     private boolean mayBeLocked() {
-        return hasDifference(NodeDocument.LOCKED) || (locksOnRestart() && (hasDifference(EngineOutage.ENGINE) || hasDifference(EngineOutage.HOST)));
+        return hasDifference(NodeDocument.LOCKED)
+                || (locksOnRestart() && (hasDifference(EngineOutage.ENGINE) || hasDifference(EngineOutage.HOST)));
     }
 
     /** Returns whether the node is a manager of an autolocked swarm at the time its engine is changed. */

@@ -45,16 +45,22 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
     public Optional<String> refusal() {
         List<ObjectNode> managers =
                 drain.nodes().stream().filter(NodeDocument::isManager).toList();
-        List<ObjectNode> remaining = managers.stream().filter(each -> !isSelected(each)).toList();
+        List<ObjectNode> remaining =
+                managers.stream().filter(each -> !isSelected(each)).toList();
         long reachable = remaining.stream().filter(NodeDocument::isReachable).count();
         boolean losesQuorum = remaining.size() < managers.size() && reachable <= managers.size() / 2;
         // The only manager may be unavailable for the duration of a restart.
         if (losesQuorum && !(restart && remaining.isEmpty())) {
-            return Optional.of("without " + selectedNames() + ", only " + reachable + " of " + managers.size() + " managers would be reachable, which is not a quorum. " + (restart ? "Bring the other managers back online first" : "To stop all hosts together, run the command with -all"));
+            return Optional.of("without " + selectedNames() + ", only " + reachable + " of " + managers.size()
+                    + " managers would be reachable, which is not a quorum. "
+                    + (restart
+                            ? "Bring the other managers back online first"
+                            : "To stop all hosts together, run the command with -all"));
         }
         return nodesToDrain.isEmpty() || drain.refusals().isEmpty()
                 ? Optional.empty()
-                : Optional.of(String.join("; ", drain.refusals()) + ". To drain the nodes anyway, run `skep drain` with -force first");
+                : Optional.of(String.join("; ", drain.refusals())
+                        + ". To drain the nodes anyway, run `skep drain` with -force first");
     }
 
     /** Returns warnings about the data that moved tasks would leave behind. */

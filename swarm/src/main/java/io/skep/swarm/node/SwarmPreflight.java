@@ -69,11 +69,14 @@ public final class SwarmPreflight {
             Entries configured = NodeAddresses.addressAttributes(join.spec());
             boolean hasConfiguredAddress = configured.entries().keySet().stream()
                     .anyMatch(key -> Values.textOf(configured, key).isPresent());
-            if (!hasConfiguredAddress || !(context.observed(host) instanceof Observed.Present) || !(change(host) instanceof Change.NoOp)) {
+            if (!hasConfiguredAddress
+                    || !(context.observed(host) instanceof Observed.Present)
+                    || !(change(host) instanceof Change.NoOp)) {
                 continue;
             }
             try {
-                String address = NodeAddresses.resolve(context, host, configured).advertise();
+                String address =
+                        NodeAddresses.resolve(context, host, configured).advertise();
                 Address other = advertised.putIfAbsent(address, host);
                 if (other != null) {
                     errors.add(
@@ -125,16 +128,18 @@ public final class SwarmPreflight {
         List<Address> managers = context.findByOutput("node", "role", NodeDocument.MANAGER).stream()
                 .map(node -> node.as("host"))
                 .toList();
-        List<Address> stopped =
-                managers.stream().filter(host -> context.observed(host).isStopped()).toList();
+        List<Address> stopped = managers.stream()
+                .filter(host -> context.observed(host).isStopped())
+                .toList();
         boolean destroyedWhileOff = managers.stream()
                 .allMatch(host -> context.observed(host) instanceof Observed.Absent
                         || (stopped.contains(host) && change(host) instanceof Change.Delete));
         boolean mayRecover = !steps(UnlockNode.class).isEmpty()
                 || (unavailable.leaderless().isPresent() && stopped.isEmpty())
                 || changes.values().stream()
-                        .anyMatch(change -> HOST_LEVEL_KINDS.contains(change.address().kind())
-                                && (change instanceof Change.Update || change instanceof Change.Create));
+                        .anyMatch(change ->
+                                HOST_LEVEL_KINDS.contains(change.address().kind())
+                                        && (change instanceof Change.Update || change instanceof Change.Create));
         if (destroyedWhileOff || mayRecover) {
             return List.of();
         }

@@ -66,8 +66,7 @@ public final class BackupFile {
         try {
             entries = TarNames.list(archive);
         } catch (IOException e) {
-            throw new UserError(
-                    name + " is damaged: its archive cannot be read to the end (" + e.getMessage() + ").");
+            throw new UserError(name + " is damaged: its archive cannot be read to the end (" + e.getMessage() + ").");
         }
         for (String entry : REQUIRED_ENTRIES) {
             if (!entries.contains(entry)) {
@@ -132,17 +131,19 @@ public final class BackupFile {
         }
         EncryptionEnvelope envelope = encryption.envelope(lines.getFirst(), name);
         if (!envelope.context().kind().equals(KIND)) {
-            throw new UserError(
-                    name + " is not a swarm backup. It is a " + envelope.context().kind() + " file.");
+            throw new UserError(name + " is not a swarm backup. It is a "
+                    + envelope.context().kind() + " file.");
         }
         BackupMetadata metadata = BackupMetadata.fromJson(envelope.decrypt(1, lines.get(1), name));
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         for (int recordNumber = 2; recordNumber < lines.size(); recordNumber++) {
-            archive.writeBytes(Base64.getDecoder().decode(envelope.decrypt(recordNumber, lines.get(recordNumber), name)));
+            archive.writeBytes(
+                    Base64.getDecoder().decode(envelope.decrypt(recordNumber, lines.get(recordNumber), name)));
         }
         BackupFile backup = new BackupFile(metadata, archive.toByteArray());
         if (!Sha256.hex(backup.archive).equals(metadata.sha256())) {
-            throw new UserError(name + " is truncated: it contains " + backup.archive.length + " of " + metadata.bytes() + " bytes. Use another backup.");
+            throw new UserError(name + " is truncated: it contains " + backup.archive.length + " of " + metadata.bytes()
+                    + " bytes. Use another backup.");
         }
         backup.validate(name);
         return backup;
@@ -153,15 +154,16 @@ public final class BackupFile {
             // ISO 8859-1 decodes every byte, so any file can be read and then rejected as not being a backup.
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            throw new UserError(
-                    file + " cannot be read: " + e.getClass().getSimpleName() + ".");
+            throw new UserError(file + " cannot be read: " + e.getClass().getSimpleName() + ".");
         }
     }
 
     /** Returns whether the other object is a backup with the same metadata and archive. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof BackupFile file && metadata.equals(file.metadata) && Arrays.equals(archive, file.archive);
+        return other instanceof BackupFile file
+                && metadata.equals(file.metadata)
+                && Arrays.equals(archive, file.archive);
     }
 
     @Override

@@ -51,10 +51,14 @@ public record BackupMetadata(
     /** Fails if the backup belongs to another state or was taken from an autolocked swarm. */
     public void requireRestorable(State state) {
         if (!lineage.equals(state.lineage())) {
-            throw new UserError("The backup belongs to a different state (lineage " + lineage + ", topology " + topology + "), and its objects are labeled with that lineage. Restore that state first:" + " push a copy with `skep state push`, or run `skep recover -lineage=" + lineage + "`.");
+            throw new UserError("The backup belongs to a different state (lineage " + lineage + ", topology " + topology
+                    + "), and its objects are labeled with that lineage. Restore that state first:"
+                    + " push a copy with `skep state push`, or run `skep recover -lineage=" + lineage + "`.");
         }
         if (autolocked) {
-            throw new UserError("The backup was taken from an autolocked swarm, which Docker Engine cannot restore from a single" + " manager (moby/moby#36852). Disable autolock before taking a backup, and enable it again afterward.");
+            throw new UserError(
+                    "The backup was taken from an autolocked swarm, which Docker Engine cannot restore from a single"
+                            + " manager (moby/moby#36852). Disable autolock before taking a backup, and enable it again afterward.");
         }
     }
 
@@ -62,7 +66,10 @@ public record BackupMetadata(
     public void requireSameSwarm(ReadContext context) {
         Optional<String> otherClusterId = Cluster.id(context).filter(id -> !id.equals(clusterId));
         if (otherClusterId.isPresent()) {
-            throw new UserError("The backup is of swarm " + clusterId + ", but the state contains swarm " + otherClusterId.get() + ", which was initialized later. To return to the older swarm, first restore the state from that time" + " with `skep state push COPY`.");
+            throw new UserError(
+                    "The backup is of swarm " + clusterId + ", but the state contains swarm " + otherClusterId.get()
+                            + ", which was initialized later. To return to the older swarm, first restore the state from that time"
+                            + " with `skep state push COPY`.");
         }
     }
 

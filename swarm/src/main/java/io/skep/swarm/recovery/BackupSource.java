@@ -50,14 +50,23 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(hosts, name));
         Map.Entry<Address, ObjectNode> selected = candidates.entrySet().stream()
                 .filter(each -> requestedHost.isEmpty()
-                        || requestedAddress.filter(each.getKey().as("host")::equals).isPresent())
+                        || requestedAddress
+                                .filter(each.getKey().as("host")::equals)
+                                .isPresent())
                 .filter(each -> requestedHost.isPresent() || managers.size() == 1 || !isLeader(each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError(requestedHost.map(name -> name + " is not a reachable manager. ").orElse("There is no reachable manager to back up other than the leader. ") + "Reachable managers: " + candidates.keySet().stream().map(ObjectNames::displayName).toList() + "."));
+                .orElseThrow(() -> new UserError(requestedHost
+                                .map(name -> name + " is not a reachable manager. ")
+                                .orElse("There is no reachable manager to back up other than the leader. ")
+                        + "Reachable managers: "
+                        + candidates.keySet().stream()
+                                .map(ObjectNames::displayName)
+                                .toList() + "."));
         Address address = selected.getKey();
         ObjectNode entry = selected.getValue();
-        String unlockKey =
-                manager.getObject(ApiPath.to("/swarm/unlockkey")).path("UnlockKey").asString("");
+        String unlockKey = manager.getObject(ApiPath.to("/swarm/unlockkey"))
+                .path("UnlockKey")
+                .asString("");
         BackupMetadata metadata = new BackupMetadata(
                 context.ownership().topology(),
                 context.ownership().lineage(),
@@ -96,10 +105,14 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
     /** Fails unless the swarm survives stopping this manager for the backup, or the user has accepted the loss of quorum. */
     public void requireSafeToStop(boolean acceptQuorumLoss, String program) {
         if (managerCount < 3 && !acceptQuorumLoss) {
-            throw new UserError("The swarm has " + managerCount + (managerCount == 1 ? " manager" : " managers") + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node." + " To back up anyway, run `" + program + " swarm backup -without-majority`.");
+            throw new UserError("The swarm has " + managerCount + (managerCount == 1 ? " manager" : " managers")
+                    + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node."
+                    + " To back up anyway, run `" + program + " swarm backup -without-majority`.");
         }
         if (managerCount < 3 && metadata.autolocked()) {
-            throw new UserError("The swarm is autolocked and has " + managerCount + (managerCount == 1 ? " manager" : " managers") + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
+            throw new UserError(
+                    "The swarm is autolocked and has " + managerCount + (managerCount == 1 ? " manager" : " managers")
+                            + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
         }
     }
 
@@ -107,10 +120,12 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
      * Downloads the archive that the manager created, writes it encrypted and verifies it by reading it back. Returns
      * the size of the archive in bytes.
      */
-    public int download(ReadContext context, Path file, StateEncryption encryption) throws RemoteException, InterruptedException {
+    public int download(ReadContext context, Path file, StateEncryption encryption)
+            throws RemoteException, InterruptedException {
         byte[] archive = context.connectReadOnly(address.as("host"))
                 .download(RecoveryOperations.backupArchivePath(dataRoot))
-                .orElseThrow(() -> new RemoteException(address.label() + ": the backup archive no longer exists", true));
+                .orElseThrow(
+                        () -> new RemoteException(address.label() + ": the backup archive no longer exists", true));
         BackupFile backup = new BackupFile(metadataFor(archive), archive);
         backup.validate("The archive created on " + address.label());
         backup.write(file, encryption);
@@ -118,7 +133,8 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         return archive.length;
     }
 
-    private static Managers.SearchResult.Reached requireManager(ReadContext context) throws RemoteException, InterruptedException {
+    private static Managers.SearchResult.Reached requireManager(ReadContext context)
+            throws RemoteException, InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.Reached reached -> reached;
             case Managers.SearchResult.NoSwarm() -> throw new UserError("There is no swarm to back up.");

@@ -18,7 +18,10 @@ import io.skep.swarm.manager.HostEngines;
  * @param host the manager's host
  * @param timestamp the timestamp of the operation, which becomes part of the copy's name
  */
-public record CopyRaft(Address address, Address host, @JsonProperty("stamp") String timestamp) implements Step {
+public record CopyRaft(
+        Address address,
+        Address host,
+        @JsonProperty("stamp") String timestamp) implements Step {
 
     @Override
     public Address target() {
@@ -34,10 +37,13 @@ public record CopyRaft(Address address, Address host, @JsonProperty("stamp") Str
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String dataRoot = DataRoot.of(HostEngines.reader(context, host));
         Connection connection = context.connect(host);
-        CommandResult result = connection.runDetached(context.stepId(), RaftCommands.copy(dataRoot, timestamp), context::progress);
+        CommandResult result =
+                connection.runDetached(context.stepId(), RaftCommands.copy(dataRoot, timestamp), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": failed to copy the Raft log to " + RaftCommands.copyPath(dataRoot, timestamp) + ", so nothing was changed. Command output: " + CommandError.summarize(result),
+                    ObjectNames.displayName(host) + ": failed to copy the Raft log to "
+                            + RaftCommands.copyPath(dataRoot, timestamp) + ", so nothing was changed. Command output: "
+                            + CommandError.summarize(result),
                     false);
         }
         context.progress("Saved the copy as " + RaftCommands.copyPath(dataRoot, timestamp));

@@ -35,7 +35,8 @@ public record FinishRestore(Address address, Address host, String sha256) implem
         CommandResult result = context.connect(host).run(RaftCommands.removeRestoreMarker(dataRoot, sha256));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": failed to remove the restore marker in " + dataRoot + "/swarm: " + CommandError.summarize(result),
+                    ObjectNames.displayName(host) + ": failed to remove the restore marker in " + dataRoot + "/swarm: "
+                            + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

@@ -29,7 +29,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param spec the swarm's spec, which the engine would otherwise reset
  * @param nodeSpec the network addresses from the node's spec
  */
-public record ForceNewCluster(Address address, Address host, @JsonProperty("id") String nodeId, Entries spec, @JsonProperty("node") Entries nodeSpec) implements Step {
+public record ForceNewCluster(
+        Address address,
+        Address host,
+        @JsonProperty("id") String nodeId,
+        Entries spec,
+        @JsonProperty("node") Entries nodeSpec)
+        implements Step {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -62,24 +68,29 @@ public record ForceNewCluster(Address address, Address host, @JsonProperty("id")
         Membership after = context.poll(
                 TIMEOUT,
                 ObjectNames.displayName(host) + ": the swarm still has no leader",
-                () -> Optional.of(Membership.of(engine)).filter(current -> current.manager() && !current.isLeaderless()));
+                () -> Optional.of(Membership.of(engine))
+                        .filter(current -> current.manager() && !current.isLeaderless()));
         Optional<String> conflictingClusterId = Cluster.id(context).filter(id -> !id.equals(after.clusterId()));
         if (conflictingClusterId.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + " manages a different swarm (" + after.clusterId() + ") than the one in the state (" + conflictingClusterId.get() + ")",
+                    ObjectNames.displayName(host) + " manages a different swarm (" + after.clusterId()
+                            + ") than the one in the state (" + conflictingClusterId.get() + ")",
                     false);
         }
         return ForcedCluster.outputs(after, host);
     }
 
-    private void requireNotAutolocked(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
+    private void requireNotAutolocked(ApplyContext context, EngineApi engine)
+            throws RemoteException, InterruptedException {
         CommandResult output = context.connect(host).run(RaftCommands.testKeyEncrypted(DataRoot.of(engine)));
         if (output.isSuccess()) {
             throw autolockedError();
         }
         if (output.exitCode() != 1) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": cannot determine whether the manager is autolocked, so it was not made the only manager." + " Nothing was changed. The check failed with: " + CommandError.summarize(output),
+                    ObjectNames.displayName(host)
+                            + ": cannot determine whether the manager is autolocked, so it was not made the only manager."
+                            + " Nothing was changed. The check failed with: " + CommandError.summarize(output),
                     false);
         }
     }
@@ -91,7 +102,9 @@ public record ForceNewCluster(Address address, Address host, @JsonProperty("id")
     private void requireExpectedNode(Membership before) throws RemoteException {
         if (!before.nodeId().equals(nodeId)) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + " has the node ID " + before.nodeId() + ", but skep expected " + (nodeId.isEmpty() ? "a node that is in the state" : nodeId) + ". It may belong to a different swarm, so it was not changed",
+                    ObjectNames.displayName(host) + " has the node ID " + before.nodeId() + ", but skep expected "
+                            + (nodeId.isEmpty() ? "a node that is in the state" : nodeId)
+                            + ". It may belong to a different swarm, so it was not changed",
                     false);
         }
     }
@@ -105,7 +118,9 @@ public record ForceNewCluster(Address address, Address host, @JsonProperty("id")
 
     private RemoteException autolockedError() {
         return new RemoteException(
-                ObjectNames.displayName(host) + " is autolocked and cannot be made the only manager, because its engine" + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager" + " back online and run `docker swarm unlock` on it",
+                ObjectNames.displayName(host) + " is autolocked and cannot be made the only manager, because its engine"
+                        + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager"
+                        + " back online and run `docker swarm unlock` on it",
                 false);
     }
 
@@ -113,11 +128,13 @@ public record ForceNewCluster(Address address, Address host, @JsonProperty("id")
      * Fails if a swarm that has a leader also has other managers, because they have come back and no recovery is
      * needed. If an interrupted run already forced the new cluster, there are no other managers and this check passes.
      */
-    private void requireNoOtherManagers(EngineApi engine, Membership before) throws RemoteException, InterruptedException {
+    private void requireNoOtherManagers(EngineApi engine, Membership before)
+            throws RemoteException, InterruptedException {
         for (ObjectNode entry : engine.list(ApiPath.to("/nodes"))) {
             if (entry.has("ManagerStatus") && !entry.path("ID").asString("").equals(before.nodeId())) {
                 throw new RemoteException(
-                        "The swarm now has a leader and managers other than " + ObjectNames.displayName(host) + ", so there is nothing to recover. Nothing was changed",
+                        "The swarm now has a leader and managers other than " + ObjectNames.displayName(host)
+                                + ", so there is nothing to recover. Nothing was changed",
                         false);
             }
         }

@@ -43,7 +43,8 @@ public record InterruptedRecovery(Address host, List<String> staleManagers) {
 
     private static boolean hasRaftCopy(ReadContext context, Managers.SearchResult.Reached manager)
             throws RemoteException, InterruptedException {
-        CommandResult copies = context.connectReadOnly(manager.host()).look(RaftCommands.listCopies(DataRoot.of(manager.engine())));
+        CommandResult copies =
+                context.connectReadOnly(manager.host()).look(RaftCommands.listCopies(DataRoot.of(manager.engine())));
         return copies.isSuccess() && !copies.stdout().isBlank();
     }
 }

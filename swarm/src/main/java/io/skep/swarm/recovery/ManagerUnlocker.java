@@ -36,7 +36,8 @@ public final class ManagerUnlocker {
      * @param keyProvider called only for a manager that is locked
      * @param onUnlocked called as soon as a manager is unlocked
      */
-    public static UnlockResult unlockAll(HostAccess hostAccess, Function<Address, String> keyProvider, Consumer<Address> onUnlocked)
+    public static UnlockResult unlockAll(
+            HostAccess hostAccess, Function<Address, String> keyProvider, Consumer<Address> onUnlocked)
             throws InterruptedException {
         List<String> failures = new ArrayList<>();
         int unlocked = 0;
@@ -44,12 +45,15 @@ public final class ManagerUnlocker {
             try {
                 EngineApi engine = HostEngines.api(hostAccess.connect(manager.as("host")), manager);
                 if (Membership.of(engine).isLocked()) {
-                    engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", keyProvider.apply(manager)));
+                    engine.post(
+                            ApiPath.to("/swarm/unlock"),
+                            EngineJson.object().put("UnlockKey", keyProvider.apply(manager)));
                     onUnlocked.accept(manager);
                     unlocked++;
                 }
             } catch (EngineError rejected) {
-                failures.add(manager.label() + ": the manager rejected the unlock key in " + Autolock.KEY_VARIABLE + " (" + rejected.engineMessage() + ")");
+                failures.add(manager.label() + ": the manager rejected the unlock key in " + Autolock.KEY_VARIABLE
+                        + " (" + rejected.engineMessage() + ")");
             } catch (RemoteException unreachable) {
                 failures.add(String.valueOf(unreachable.getMessage()));
             }

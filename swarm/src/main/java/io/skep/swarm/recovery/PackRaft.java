@@ -25,7 +25,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param timestamp the timestamp of the operation, which makes the steps of different operations distinct
  * @param quorumPolicy {@link #KEEP_QUORUM}, or {@link #ALLOW_QUORUM_LOSS} if the swarm may lose its quorum temporarily
  */
-public record PackRaft(Address address, @JsonProperty("node") String nodeId, @JsonProperty("stamp") String timestamp, @JsonProperty("majority") String quorumPolicy) implements Step {
+public record PackRaft(
+        Address address,
+        @JsonProperty("node") String nodeId,
+        @JsonProperty("stamp") String timestamp,
+        @JsonProperty("majority") String quorumPolicy)
+        implements Step {
 
     static final String KEEP_QUORUM = "kept";
     static final String ALLOW_QUORUM_LOSS = "given up";
@@ -46,10 +51,13 @@ public record PackRaft(Address address, @JsonProperty("node") String nodeId, @Js
         if (quorumPolicy.equals(KEEP_QUORUM)) {
             requireQuorumWithoutNode(Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes"))));
         }
-        CommandResult result = context.connect(target()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
+        CommandResult result =
+                context.connect(target()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(address) + ": failed to archive the Raft log or to restart the engine. Command output: " + CommandError.summarize(result),
+                    ObjectNames.displayName(address)
+                            + ": failed to archive the Raft log or to restart the engine. Command output: "
+                            + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;
@@ -68,7 +76,9 @@ public record PackRaft(Address address, @JsonProperty("node") String nodeId, @Js
         }
         if (reachableOthers <= managers / 2) {
             throw new RemoteException(
-                    "Cannot stop the engine on " + ObjectNames.displayName(address) + " because the swarm would lose its quorum: only " + reachableOthers + " of " + managers + " managers would remain reachable",
+                    "Cannot stop the engine on " + ObjectNames.displayName(address)
+                            + " because the swarm would lose its quorum: only " + reachableOthers + " of " + managers
+                            + " managers would remain reachable",
                     false);
         }
     }

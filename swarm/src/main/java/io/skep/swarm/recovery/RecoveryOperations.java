@@ -36,7 +36,10 @@ public final class RecoveryOperations {
      * @param allowQuorumLoss whether the swarm may lose its quorum temporarily
      */
     public static List<Step> backupSteps(Address node, String nodeId, String timestamp, boolean allowQuorumLoss) {
-        return List.of(new PackRaft(node, nodeId, timestamp, allowQuorumLoss ? PackRaft.ALLOW_QUORUM_LOSS : PackRaft.KEEP_QUORUM), new AwaitManagerReturn(node));
+        return List.of(
+                new PackRaft(
+                        node, nodeId, timestamp, allowQuorumLoss ? PackRaft.ALLOW_QUORUM_LOSS : PackRaft.KEEP_QUORUM),
+                new AwaitManagerReturn(node));
     }
 
     /** Returns the steps that clean up the host after a backup was downloaded. */
@@ -56,7 +59,11 @@ public final class RecoveryOperations {
 
     private static Step forceNewCluster(State state, Address host, String nodeId) {
         return new ForceNewCluster(
-                Cluster.ADDRESS, host, nodeId, fixedSwarmSettings(state), ForcedCluster.addresses(storedSpec(state, host.as("node"))));
+                Cluster.ADDRESS,
+                host,
+                nodeId,
+                fixedSwarmSettings(state),
+                ForcedCluster.addresses(storedSpec(state, host.as("node"))));
     }
 
     /** Returns the path under the engine's data root from which a backup archive is downloaded. */

@@ -23,7 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param host the host of its only manager
  * @param scope {@link #MANAGERS} or {@link #ALL}
  */
-public record RemoveLostNodes(Address address, Address host, @JsonProperty("which") String scope) implements Step {
+public record RemoveLostNodes(
+        Address address,
+        Address host,
+        @JsonProperty("which") String scope) implements Step {
 
     /** Removes only managers. Workers reconnect to the manager they already know. */
     static final String MANAGERS = "managers";
@@ -40,7 +43,9 @@ public record RemoveLostNodes(Address address, Address host, @JsonProperty("whic
 
     @Override
     public String title() {
-        return scope.equals(ALL) ? "Remove all other nodes from the node list" : "Remove the other managers from the node list";
+        return scope.equals(ALL)
+                ? "Remove all other nodes from the node list"
+                : "Remove the other managers from the node list";
     }
 
     @Override

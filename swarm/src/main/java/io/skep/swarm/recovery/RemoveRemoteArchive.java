@@ -32,7 +32,8 @@ public record RemoveRemoteArchive(Address address) implements Step {
         CommandResult result = context.connect(target()).run(RaftCommands.removeArchive(dataRoot));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(address) + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot) + ": " + CommandError.summarize(result),
+                    ObjectNames.displayName(address) + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot)
+                            + ": " + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

@@ -28,16 +28,24 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
     public static RestoreTarget resolve(ReadContext context, String name, String sha256)
             throws RemoteException, InterruptedException {
         Address host = HostLookup.find(context.outputs("host").keySet(), name)
-                .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: " + context.outputs("host").keySet().stream().map(ObjectNames::displayName).toList() + ". To create only a host and its engine, run `skep apply -target='" + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name) + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));
+                .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: "
+                        + context.outputs("host").keySet().stream()
+                                .map(ObjectNames::displayName)
+                                .toList() + ". To create only a host and its engine, run `skep apply -target='"
+                        + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name)
+                        + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));
         EngineReader engine = HostEngines.reader(context, host);
         String dataRoot = DataRoot.of(engine);
-        boolean unpacked =
-                context.connectReadOnly(host).look(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess();
+        boolean unpacked = context.connectReadOnly(host)
+                .look(RaftCommands.testRestoreMarker(dataRoot, sha256))
+                .isSuccess();
         if (!unpacked && Managers.find(context) instanceof Managers.SearchResult.Reached manager) {
-            throw new UserError("The swarm is still running: manager " + manager.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
+            throw new UserError("The swarm is still running: manager "
+                    + manager.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
         }
         if (!unpacked && !Membership.of(engine).isInactive()) {
-            throw new UserError(name + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.");
+            throw new UserError(name + " is in a swarm. A backup can be restored only on a host that is not in one."
+                    + " Choose another host, or run `docker swarm leave --force` on this one.");
         }
         return new RestoreTarget(host, dataRoot, unpacked);
     }

@@ -29,7 +29,8 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
     private record Survivor(Address host, RaftPosition position) {}
 
     /** Compares the reachable managers. Fails if none of them can be read. */
-    public static SurvivingManagers compare(ReadContext context, LeaderlessSwarm leaderless) throws RemoteException, InterruptedException {
+    public static SurvivingManagers compare(ReadContext context, LeaderlessSwarm leaderless)
+            throws RemoteException, InterruptedException {
         List<Survivor> survivors = new ArrayList<>();
         for (Address host : leaderless.responding()) {
             survivors.add(new Survivor(host, position(context, host)));
@@ -61,14 +62,16 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
                         .thenComparing(Comparator.comparing(Survivor::host).reversed()));
     }
 
-    private static RaftPosition position(ReadContext context, Address host) throws RemoteException, InterruptedException {
+    private static RaftPosition position(ReadContext context, Address host)
+            throws RemoteException, InterruptedException {
         ReadOnlyConnection connection = context.connectReadOnly(host);
-        Optional<RaftPosition> logged =
-                RaftPosition.parseLogLine(connection.look(RaftCommands.readLastVote()).stdout());
+        Optional<RaftPosition> logged = RaftPosition.parseLogLine(
+                connection.look(RaftCommands.readLastVote()).stdout());
         if (logged.isPresent()) {
             return logged.get();
         }
-        CommandResult files = connection.look(RaftCommands.listLogFiles(DataRoot.of(HostEngines.reader(context, host))));
+        CommandResult files =
+                connection.look(RaftCommands.listLogFiles(DataRoot.of(HostEngines.reader(context, host))));
         return files.isSuccess() ? RaftPosition.fromFileNames(files.stdout()) : RaftPosition.UNKNOWN;
     }
 }

@@ -36,7 +36,8 @@ final class TarNames {
                     continue;
                 }
                 names.add(readField(header, 0, NAME_LENGTH));
-                long size = Long.parseLong("0" + readField(header, SIZE_OFFSET, SIZE_LENGTH).strip(), 8);
+                long size = Long.parseLong(
+                        "0" + readField(header, SIZE_OFFSET, SIZE_LENGTH).strip(), 8);
                 in.skipNBytes((size + BLOCK_SIZE - 1) / BLOCK_SIZE * BLOCK_SIZE);
             }
             if (!sawEndMarker) {

@@ -22,7 +22,11 @@ import io.skep.swarm.manager.Membership;
  * @param sha256 the checksum of the archive
  * @param timestamp the timestamp of the operation, which makes the steps of different operations distinct
  */
-public record UnpackRaft(Address address, Address host, String sha256, @JsonProperty("stamp") String timestamp) implements Step {
+public record UnpackRaft(
+        Address address,
+        Address host,
+        String sha256,
+        @JsonProperty("stamp") String timestamp) implements Step {
 
     @Override
     public Address target() {
@@ -42,13 +46,18 @@ public record UnpackRaft(Address address, Address host, String sha256, @JsonProp
         if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()
                 && !Membership.of(engine).isInactive()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.",
+                    ObjectNames.displayName(host)
+                            + " is in a swarm. A backup can be restored only on a host that is not in one."
+                            + " Choose another host, or run `docker swarm leave --force` on this one.",
                     false);
         }
-        CommandResult result = connection.runDetached(context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);
+        CommandResult result = connection.runDetached(
+                context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": failed to extract the backup or to start the engine from it. Command output: " + CommandError.summarize(result),
+                    ObjectNames.displayName(host)
+                            + ": failed to extract the backup or to start the engine from it. Command output: "
+                            + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

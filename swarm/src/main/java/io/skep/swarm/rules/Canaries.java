@@ -28,12 +28,14 @@ record Canaries(List<String> names) {
             if (hosts.isEmpty()) {
                 errors.add(Diagnostic.error(
                                 "Unknown canary host",
-                                "upgrade.canary lists \"" + name + "\", but no host in the swarm has that name" + locationSuffix + ".")
+                                "upgrade.canary lists \"" + name + "\", but no host in the swarm has that name"
+                                        + locationSuffix + ".")
                         .withHint("Use the name or address of a host that has a `swarm` block."));
             } else if (hosts.size() > 1) {
                 errors.add(Diagnostic.error(
                                 "Ambiguous canary host",
-                                "upgrade.canary lists \"" + name + "\", which matches " + String.join(" and ", hosts) + locationSuffix + ".")
+                                "upgrade.canary lists \"" + name + "\", which matches " + String.join(" and ", hosts)
+                                        + locationSuffix + ".")
                         .withHint("Use the host's address as a string, such as " + hosts.getFirst() + "."));
             }
         }

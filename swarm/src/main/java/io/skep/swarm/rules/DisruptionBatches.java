@@ -46,17 +46,20 @@ public final class DisruptionBatches implements OrderRule {
         List<List<StepRange>> batches = new ArrayList<>();
         batches.add(disruptions.recoveries());
         for (String name : policy.canary()) {
-            removeMatching(remaining, node -> Canaries.matches(node, name)).forEach(canary -> batches.add(List.of(canary)));
+            removeMatching(remaining, node -> Canaries.matches(node, name))
+                    .forEach(canary -> batches.add(List.of(canary)));
         }
         int batchSize = Math.toIntExact(policy.batch());
-        for (List<StepRange> workers : split(removeMatching(remaining, node -> !Disruptions.isManager(context, node)), batchSize)) {
+        for (List<StepRange> workers :
+                split(removeMatching(remaining, node -> !Disruptions.isManager(context, node)), batchSize)) {
             snapshotBeforeDraining(graph, workers);
             batches.add(workers);
         }
         batches.addAll(split(disruptions.undrained(), batchSize));
         batches.add(List.copyOf(remaining.values()));
         batches.add(disruptions.removals());
-        orderSequentially(graph, batches.stream().filter(batch -> !batch.isEmpty()).toList());
+        orderSequentially(
+                graph, batches.stream().filter(batch -> !batch.isEmpty()).toList());
         return new Canaries(policy.canary()).validate(context);
     }
 
@@ -73,7 +76,8 @@ public final class DisruptionBatches implements OrderRule {
 
     private static void orderSequentially(StepGraph graph, List<List<StepRange>> batches) {
         for (int index = 1; index < batches.size(); index++) {
-            List<Node> starts = batches.get(index).stream().map(StepRange::first).toList();
+            List<Node> starts =
+                    batches.get(index).stream().map(StepRange::first).toList();
             batches.get(index - 1).forEach(earlier -> graph.orderAllAfter(starts, earlier.last()));
         }
     }

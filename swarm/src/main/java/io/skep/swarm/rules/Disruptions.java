@@ -35,14 +35,18 @@ record Disruptions(
         List<StepRange> removals) {
 
     static Disruptions of(StepGraph graph, PlanContext context) {
-        Disruptions disruptions = new Disruptions(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+        Disruptions disruptions =
+                new Disruptions(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
         Set<Address> checked = Ordering.addressesWith(graph, CheckUpgraded.class);
         List<Address> joining = new ArrayList<>();
         boolean hasReplacement = false;
         for (Address node : context.desiredAddresses("node")) {
             List<Node> steps = graph.steps(node);
             if (checked.contains(node)) {
-                disruptions.add(node, rangeUntilCheck(steps), steps.stream().anyMatch(step -> step.step() instanceof DrainForUpgrade));
+                disruptions.add(
+                        node,
+                        rangeUntilCheck(steps),
+                        steps.stream().anyMatch(step -> step.step() instanceof DrainForUpgrade));
             } else if (context.change(node) instanceof Change.Replace replace && !replace.createBeforeDestroy()) {
                 disruptions.add(node, rangeOf(steps), isInService(context, node));
                 hasReplacement = true;

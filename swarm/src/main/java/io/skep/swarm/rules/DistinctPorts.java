@@ -46,13 +46,14 @@ public final class DistinctPorts implements OrderRule {
         Map<String, List<PortClaim>> claimsByPort = new HashMap<>();
         for (Address service : context.desiredAddresses("service")) {
             boolean submitted = !submitSteps(graph, service).isEmpty();
-            for (PortClaim claim :
-                    claims(service, submitted ? context.spec(service).orElse(Entries.NONE) : observedValues(context, service))) {
+            for (PortClaim claim : claims(
+                    service,
+                    submitted ? context.spec(service).orElse(Entries.NONE) : observedValues(context, service))) {
                 List<PortClaim> others = claimsByPort.computeIfAbsent(claim.port(), _ -> new ArrayList<>());
                 others.stream()
                         .filter(claim::conflictsWith)
-                        .filter(other ->
-                                submitted || !submitSteps(graph, other.service()).isEmpty())
+                        .filter(other -> submitted
+                                || !submitSteps(graph, other.service()).isEmpty())
                         .findFirst()
                         .ifPresent(other -> errors.add(duplicatePortError(context, other, claim)));
                 others.add(claim);
@@ -61,7 +62,8 @@ public final class DistinctPorts implements OrderRule {
         return errors.isEmpty() ? orderHandovers(graph, context, claimsByPort) : errors;
     }
 
-    private static List<Diagnostic> orderHandovers(StepGraph graph, PlanContext context, Map<String, List<PortClaim>> claimsByPort) {
+    private static List<Diagnostic> orderHandovers(
+            StepGraph graph, PlanContext context, Map<String, List<PortClaim>> claimsByPort) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Node releasingStep : graph.steps()) {
             Address service = releasingStep.step().address();
@@ -70,7 +72,8 @@ public final class DistinctPorts implements OrderRule {
                     for (Node claimingStep : claimingSteps(graph, held, claimsByPort)) {
                         Ordering.order(graph, releasingStep, claimingStep);
                         if (!graph.comesAfter(claimingStep, releasingStep)) {
-                            errors.add(portInUseError(context, held, claimingStep.step().address()));
+                            errors.add(portInUseError(
+                                    context, held, claimingStep.step().address()));
                         }
                     }
                 }
@@ -79,7 +82,8 @@ public final class DistinctPorts implements OrderRule {
         return errors;
     }
 
-    private static List<Node> claimingSteps(StepGraph graph, PortClaim held, Map<String, List<PortClaim>> claimsByPort) {
+    private static List<Node> claimingSteps(
+            StepGraph graph, PortClaim held, Map<String, List<PortClaim>> claimsByPort) {
         return claimsByPort.getOrDefault(held.port(), List.of()).stream()
                 .filter(held::conflictsWith)
                 .flatMap(claim -> submitSteps(graph, claim.service()).stream())
@@ -106,7 +110,8 @@ public final class DistinctPorts implements OrderRule {
                     && published.number().signum() > 0
                     && port.get("protocol") instanceof Value.Text(String protocol)
                     && port.get("mode") instanceof Value.Text(String mode)) {
-                claims.add(new PortClaim(service, published.number().longValue() + "/" + protocol, mode.equals("ingress")));
+                claims.add(new PortClaim(
+                        service, published.number().longValue() + "/" + protocol, mode.equals("ingress")));
             }
         }
         return claims;
@@ -115,15 +120,16 @@ public final class DistinctPorts implements OrderRule {
     private static Diagnostic duplicatePortError(PlanContext context, PortClaim first, PortClaim other) {
         return Diagnostic.error(
                         "Duplicate published port",
-                        context.describe(first.service()) + " and " + context.describe(other.service()) + " both publish "
-                                + first.port() + ".")
+                        context.describe(first.service()) + " and " + context.describe(other.service())
+                                + " both publish " + first.port() + ".")
                 .withHint("Change the port of one of the services, and include both in the plan.");
     }
 
     private static Diagnostic portInUseError(PlanContext context, PortClaim held, Address claimant) {
         return Diagnostic.error(
                         "Published port is still in use",
-                        context.describe(claimant) + " needs to publish " + held.port() + ", but " + held.service() + " cannot release that port until later in the plan.")
+                        context.describe(claimant) + " needs to publish " + held.port() + ", but " + held.service()
+                                + " cannot release that port until later in the plan.")
                 .withHint("Remove the port from " + held.service() + " and apply. Then add it to " + claimant + ".");
     }
 }

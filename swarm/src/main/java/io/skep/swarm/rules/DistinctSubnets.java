@@ -32,8 +32,8 @@ public final class DistinctSubnets implements OrderRule {
         List<NetworkSubnet> networkSubnets = new ArrayList<>();
         for (Address network : plan.desiredAddresses("network")) {
             PlannedSubnets.of(plan, network)
-                    .ifPresent(subnets ->
-                            subnets.subnets().forEach(each -> networkSubnets.add(new NetworkSubnet(network, each, subnets.explicit()))));
+                    .ifPresent(subnets -> subnets.subnets()
+                            .forEach(each -> networkSubnets.add(new NetworkSubnet(network, each, subnets.explicit()))));
         }
         networkSubnets.sort((first, other) -> first.subnet().compareTo(other.subnet()));
         List<Diagnostic> diagnostics = new ArrayList<>();
@@ -53,8 +53,10 @@ public final class DistinctSubnets implements OrderRule {
     private static Diagnostic overlapError(PlanContext plan, NetworkSubnet first, NetworkSubnet other) {
         return Diagnostic.error(
                         "Subnets overlap",
-                        plan.describe(first.network()) + " and " + plan.describe(other.network()) + " have overlapping subnets: " + first.subnet() + " and " + other.subnet() + ".")
-                .withHint("Change the subnet of one of the networks, or omit it so that the swarm allocates a free one.");
+                        plan.describe(first.network()) + " and " + plan.describe(other.network())
+                                + " have overlapping subnets: " + first.subnet() + " and " + other.subnet() + ".")
+                .withHint(
+                        "Change the subnet of one of the networks, or omit it so that the swarm allocates a free one.");
     }
 
     /**
@@ -62,17 +64,18 @@ public final class DistinctSubnets implements OrderRule {
      * another network that is created first.
      */
     private static List<Diagnostic> checkDefaultPools(PlanContext plan, List<NetworkSubnet> networkSubnets) {
-        List<Cidr> pools =
-                Values.textsOf(plan.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
-                        .flatMap(text -> Cidr.parse(text).stream())
-                        .toList();
+        List<Cidr> pools = Values.textsOf(plan.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
+                .flatMap(text -> Cidr.parse(text).stream())
+                .toList();
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (NetworkSubnet each : networkSubnets) {
             for (Cidr pool : pools) {
                 if (each.explicit() && pool.overlaps(each.subnet())) {
                     diagnostics.add(Diagnostic.error(
                                     "Subnet overlaps the default address pool",
-                                    plan.describe(each.network()) + " has the subnet " + each.subnet() + ", which overlaps the swarm's default_addr_pool " + pool + ". The swarm may allocate it to a network without a subnet first.")
+                                    plan.describe(each.network()) + " has the subnet " + each.subnet()
+                                            + ", which overlaps the swarm's default_addr_pool " + pool
+                                            + ". The swarm may allocate it to a network without a subnet first.")
                             .asWarning()
                             .withHint("Use a subnet outside the pool, or omit the subnet."));
                 }

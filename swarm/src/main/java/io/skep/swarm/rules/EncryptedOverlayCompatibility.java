@@ -40,7 +40,8 @@ public final class EncryptedOverlayCompatibility implements OrderRule {
                                 instanceof Change.Update(var _, Entries before, Entries after, var _)
                         && majorVersion(before) > 0
                         && majorVersion(after) > 0
-                        && (majorVersion(before) < INCOMPATIBLE_MAJOR_VERSION) != (majorVersion(after) < INCOMPATIBLE_MAJOR_VERSION))
+                        && (majorVersion(before) < INCOMPATIBLE_MAJOR_VERSION)
+                                != (majorVersion(after) < INCOMPATIBLE_MAJOR_VERSION))
                 .map(Address::label)
                 .findFirst();
         if (encryptedNetworks.isEmpty() || crossingNode.isEmpty()) {
@@ -49,10 +50,14 @@ public final class EncryptedOverlayCompatibility implements OrderRule {
         return List.of(new Diagnostic(
                 Severity.WARNING,
                 "Encrypted networks are partitioned while engine versions differ",
-                String.join(", ", encryptedNetworks) + " cannot carry traffic between nodes with Docker Engine " + INCOMPATIBLE_MAJOR_VERSION + " and nodes with older versions. This plan moves " + crossingNode.get() + " across that version boundary" + " (reported 2025-12-30, https://github.com/moby/moby/issues/51798).",
+                String.join(", ", encryptedNetworks) + " cannot carry traffic between nodes with Docker Engine "
+                        + INCOMPATIBLE_MAJOR_VERSION + " and nodes with older versions. This plan moves "
+                        + crossingNode.get() + " across that version boundary"
+                        + " (reported 2025-12-30, https://github.com/moby/moby/issues/51798).",
                 null,
                 List.of(),
-                "Upgrade all nodes at once in a maintenance window with upgrade { batch = ... }," + " or disable encryption until the upgrade is complete."));
+                "Upgrade all nodes at once in a maintenance window with upgrade { batch = ... },"
+                        + " or disable encryption until the upgrade is complete."));
     }
 
     /** Returns the major version, such as 28 for {@code 28.5.2}, or 0 if no version is specified. */

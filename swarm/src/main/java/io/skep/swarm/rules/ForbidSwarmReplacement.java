@@ -33,12 +33,10 @@ public final class ForbidSwarmReplacement implements OrderRule {
                     .toList();
         }
         if (replace.cause() == Change.Cause.NEEDS) {
-            return List.of(
-                    Diagnostic.error(
-                                    "Replacing the only manager would destroy the swarm",
-                                    "This plan replaces the host or engine of the only manager, which would stop everything that runs in the swarm.")
-                            .withHint(
-                                    "Add another manager, in this plan or an earlier one, so that the swarm keeps running."));
+            return List.of(Diagnostic.error(
+                            "Replacing the only manager would destroy the swarm",
+                            "This plan replaces the host or engine of the only manager, which would stop everything that runs in the swarm.")
+                    .withHint("Add another manager, in this plan or an earlier one, so that the swarm keeps running."));
         }
         String immutableFields = replace.differences().stream()
                 .filter(Difference::forcesReplacement)
@@ -48,9 +46,11 @@ public final class ForbidSwarmReplacement implements OrderRule {
         return List.of(
                 Diagnostic.error(
                                 "Swarm setting cannot be changed",
-                                "These settings are fixed when the swarm is initialized: " + immutableFields + ". Replacing the swarm would stop everything that runs in it.")
+                                "These settings are fixed when the swarm is initialized: " + immutableFields
+                                        + ". Replacing the swarm would stop everything that runs in it.")
                         .withHint(
-                                "Restore the previous value. To initialize a new swarm with the new value, remove the swarm and its workloads" + " from the topology, apply, and add them back. All workloads stop in between, but the hosts are kept."));
+                                "Restore the previous value. To initialize a new swarm with the new value, remove the swarm and its workloads"
+                                        + " from the topology, apply, and add them back. All workloads stop in between, but the hosts are kept."));
     }
 
     /**
@@ -58,8 +58,11 @@ public final class ForbidSwarmReplacement implements OrderRule {
      */
     private static Optional<String> findRejoiningOnlyManager(PlanContext context) {
         List<Address> managers = context.desiredAddresses("node").stream()
-                .filter(node -> context.spec(node).filter(ForbidSwarmReplacement::isManager).isPresent()
-                        || (context.observed(node) instanceof Observed.Present observed && isManager(observed.values())))
+                .filter(node -> context.spec(node)
+                                .filter(ForbidSwarmReplacement::isManager)
+                                .isPresent()
+                        || (context.observed(node) instanceof Observed.Present observed
+                                && isManager(observed.values())))
                 .toList();
         return managers.size() == 1
                         && context.change(managers.getFirst()) instanceof Change.Replace replace
@@ -67,7 +70,8 @@ public final class ForbidSwarmReplacement implements OrderRule {
                         && (replace.cause() == Change.Cause.REQUESTED
                                 || replace.cause() == Change.Cause.TRIGGERED
                                 || replace.differences().stream()
-                                        .anyMatch(difference -> difference.path().endsWith("_addr")))
+                                        .anyMatch(
+                                                difference -> difference.path().endsWith("_addr")))
                 ? Optional.of(context.describe(replace.address()))
                 : Optional.empty();
     }
@@ -79,7 +83,8 @@ public final class ForbidSwarmReplacement implements OrderRule {
     private static Diagnostic cannotRejoinError(String node) {
         return Diagnostic.error(
                         "The only manager cannot rejoin the swarm",
-                        node + " would have to leave and rejoin the swarm, but the topology has no other manager to keep the swarm running.")
+                        node
+                                + " would have to leave and rejoin the swarm, but the topology has no other manager to keep the swarm running.")
                 .withHint("Add another manager, in this plan or an earlier one.");
     }
 }

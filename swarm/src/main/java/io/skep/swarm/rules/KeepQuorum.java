@@ -39,7 +39,9 @@ public final class KeepQuorum implements OrderRule {
                         reachableManagers.contains(right.first().step().address())))
                 // For such a node, removals need to wait only for the step that adds it to the state.
                 .map(addition ->
-                        reachableManagers.contains(addition.first().step().address()) ? new StepRange(addition.first(), addition.first()) : addition)
+                        reachableManagers.contains(addition.first().step().address())
+                                ? new StepRange(addition.first(), addition.first())
+                                : addition)
                 .toList();
         // Unreachable managers are removed first because they count against the quorum. The sort is stable.
         List<StepRange> removals = Ordering.removals(graph, demotedManagers::contains).stream()
@@ -53,7 +55,10 @@ public final class KeepQuorum implements OrderRule {
         // A locked manager counts toward the quorum again once it is unlocked.
         Ordering.order(
                 graph,
-                Ordering.ranges(graph, "node", step -> step instanceof UnlockNode && !reachableManagers.contains(step.address())),
+                Ordering.ranges(
+                        graph,
+                        "node",
+                        step -> step instanceof UnlockNode && !reachableManagers.contains(step.address())),
                 removals);
         return checkManagerCount(context);
     }
@@ -75,7 +80,8 @@ public final class KeepQuorum implements OrderRule {
             diagnostics.add(new Diagnostic(
                     Severity.WARNING,
                     "Even number of managers",
-                    "With " + managers + " managers the swarm tolerates the loss of " + (managers / 2 - 1) + ", the same as with " + (managers - 1) + ".",
+                    "With " + managers + " managers the swarm tolerates the loss of " + (managers / 2 - 1)
+                            + ", the same as with " + (managers - 1) + ".",
                     null,
                     List.of(),
                     "Use " + (managers - 1) + " or " + (managers + 1) + " managers."));

@@ -74,7 +74,11 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
             if (tls && !engineHasTls && context.change(legacy) instanceof Change.Create) {
                 diagnostics.add(Diagnostic.error(
                                 "Engine is not configured for remote access",
-                                legacy + context.location(legacy).map(location -> " (" + location + ")").orElse("") + " joins a legacy swarm, but " + legacy.as("engine") + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
+                                legacy
+                                        + context.location(legacy)
+                                                .map(location -> " (" + location + ")")
+                                                .orElse("") + " joins a legacy swarm, but " + legacy.as("engine")
+                                        + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
                         .withHint(
                                 "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep.")
                         .asWarning());
@@ -112,7 +116,8 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     private static boolean removesClusterStore(PlanContext context, Address engine) {
         return switch (context.change(engine)) {
             case Change.Update update ->
-                update.differences().stream().anyMatch(difference -> difference.path().contains("cluster-store"));
+                update.differences().stream()
+                        .anyMatch(difference -> difference.path().contains("cluster-store"));
             case Change.Create _, Change.Replace _ -> true;
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
@@ -124,18 +129,25 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
                 : Optional.empty();
     }
 
-    private static Diagnostic configuredStoreError(Address node, Address engine, List<String> options, Optional<String> engineLocation) {
+    private static Diagnostic configuredStoreError(
+            Address node, Address engine, List<String> options, Optional<String> engineLocation) {
         return Diagnostic.error(
                         "Engine is incompatible with swarm mode",
-                        node + " is configured as a swarm node, but the options of " + engine + engineLocation.map(location -> " (" + location + ")").orElse("") + " include " + String.join(", ", options) + ". Swarm mode rejects these options, and Docker Engine 23.0 and later does not start with them.")
+                        node + " is configured as a swarm node, but the options of " + engine
+                                + engineLocation
+                                        .map(location -> " (" + location + ")")
+                                        .orElse("") + " include " + String.join(", ", options)
+                                + ". Swarm mode rejects these options, and Docker Engine 23.0 and later does not start with them.")
                 .withHint("Remove these options. Swarm networks do not need an external key-value store.");
     }
 
     private static Diagnostic activeStoreError(Address node, String store) {
         return Diagnostic.error(
                         "Engine is incompatible with swarm mode",
-                        node + " is configured as a swarm node, but its engine runs with --cluster-store=" + store + ". Swarm mode rejects this option, and Docker Engine 23.0 and later does not start with it.")
-                .withHint(
-                        "docker-machine wrote the option to /etc/systemd/system/docker.service.d/10-machine.conf." + " Remove --cluster-store, --cluster-advertise and --cluster-store-opt from that file, then run" + " `systemctl daemon-reload && systemctl restart docker`.");
+                        node + " is configured as a swarm node, but its engine runs with --cluster-store=" + store
+                                + ". Swarm mode rejects this option, and Docker Engine 23.0 and later does not start with it.")
+                .withHint("docker-machine wrote the option to /etc/systemd/system/docker.service.d/10-machine.conf."
+                        + " Remove --cluster-store, --cluster-advertise and --cluster-store-opt from that file, then run"
+                        + " `systemctl daemon-reload && systemctl restart docker`.");
     }
 }

@@ -30,12 +30,14 @@ public final class ManualDrainWarning implements OrderRule {
             boolean changesAvailability = context.change(node) instanceof Change.Update update
                     && update.differences().stream()
                             .anyMatch(difference -> difference.path().equals("availability"));
-            Optional<String> drainedAt = changesAvailability && context.observed(node) instanceof Observed.Present observed
-                    ? ManualDrain.drainedAt(observed.outputs())
-                    : Optional.empty();
+            Optional<String> drainedAt =
+                    changesAvailability && context.observed(node) instanceof Observed.Present observed
+                            ? ManualDrain.drainedAt(observed.outputs())
+                            : Optional.empty();
             drainedAt.ifPresent(timestamp -> warnings.add(Diagnostic.error(
                             "Manual drain will be reverted",
-                            context.describe(node) + " was drained by `skep drain` at " + timestamp + ". This plan makes it accept tasks again.")
+                            context.describe(node) + " was drained by `skep drain` at " + timestamp
+                                    + ". This plan makes it accept tasks again.")
                     .withHint("To keep the node drained, set availability = \"drain\" in its `swarm` block.")
                     .asWarning()));
         }

@@ -28,7 +28,8 @@ public final class NetworkNameWarning implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         SortedSet<Address> managedNetworks = context.desiredAddresses("network");
-        List<String> managedNames = managedNetworks.stream().map(ObjectNames::dockerName).toList();
+        List<String> managedNames =
+                managedNetworks.stream().map(ObjectNames::dockerName).toList();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : context.desiredAddresses("service")) {
             List<Address> attached = context.observed(service) instanceof Observed.Present present
@@ -40,7 +41,8 @@ public final class NetworkNameWarning implements OrderRule {
                     NameSuggester.hint(name, managedNames)
                             .ifPresent(hint -> warnings.add(Diagnostic.warning(
                                             "Network is not defined in the topology",
-                                            context.describe(service) + " is attached to \"" + name + "\", which must already exist in the swarm.")
+                                            context.describe(service) + " is attached to \"" + name
+                                                    + "\", which must already exist in the swarm.")
                                     .withHint(hint)));
                 }
             }

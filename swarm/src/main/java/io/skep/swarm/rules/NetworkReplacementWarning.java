@@ -43,11 +43,13 @@ public final class NetworkReplacementWarning implements OrderRule {
                         .anyMatch(spec -> ServiceType.networks(spec).contains(replace.address())))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));
-        Optional<String> reason = new NetworkType().coexistenceConflict(replace.address(), replace.before(), replace.after());
+        Optional<String> reason =
+                new NetworkType().coexistenceConflict(replace.address(), replace.before(), replace.after());
         if (stoppedServices.isEmpty() || reason.isEmpty()) {
             return Optional.empty();
         }
-        String detail = replace.address() + " is replaced, and the old network must be destroyed first: " + reason.get() + ". These services stop in the meantime: " + stoppedServices + ".";
+        String detail = replace.address() + " is replaced, and the old network must be destroyed first: " + reason.get()
+                + ". These services stop in the meantime: " + stoppedServices + ".";
         return Optional.of(new Diagnostic(
                 Severity.WARNING,
                 "Network replacement stops services",

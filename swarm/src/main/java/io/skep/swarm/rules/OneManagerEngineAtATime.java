@@ -48,7 +48,8 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .map(node -> disruptiveSteps(graph, context, node))
                 .filter(steps -> !steps.isEmpty())
                 .map(steps -> outageRange(graph, steps))
-                .sorted((left, right) -> Boolean.compare(isInitialManager(context, left), isInitialManager(context, right)))
+                .sorted((left, right) ->
+                        Boolean.compare(isInitialManager(context, left), isInitialManager(context, right)))
                 .toList();
         Set<Address> demotedManagers = Ordering.addressesWith(graph, DemoteNode.class);
         PlannedQuorum currentQuorum = PlannedQuorum.observed(graph, context);
@@ -59,34 +60,42 @@ public final class OneManagerEngineAtATime implements OrderRule {
         newManagers.removeAll(currentQuorum.reachable());
         // A manager that leaves and rejoins counts as an addition.
         Set<Address> addedOrRejoining = Ordering.addedManagers(graph);
-        List<StepRange> removals = Ordering.removals(graph, node -> demotedManagers.contains(node) && !addedOrRejoining.contains(node));
+        List<StepRange> removals =
+                Ordering.removals(graph, node -> demotedManagers.contains(node) && !addedOrRejoining.contains(node));
         // If the swarm is not in the state, no node can join it before the engines of its managers are ready.
         boolean addManagersFirst = !newManagers.isEmpty()
                 && !(context.change(Cluster.ADDRESS) instanceof Change.Create)
                 && !engines.stream()
-                        .allMatch(engine -> quorumDuring(graph, currentQuorum, removals, engine).hasQuorumWithout(nodeOf(engine)));
+                        .allMatch(engine -> quorumDuring(graph, currentQuorum, removals, engine)
+                                .hasQuorumWithout(nodeOf(engine)));
         // The engine of a future manager changes before its promotion, when a restart does not affect the quorum.
         List<StepRange> beforeAdditions = engines.stream()
                 .filter(engine -> addManagersFirst && newManagers.contains(nodeOf(engine)))
                 .toList();
-        List<StepRange> managerRestarts =
-                engines.stream().filter(engine -> !beforeAdditions.contains(engine)).toList();
+        List<StepRange> managerRestarts = engines.stream()
+                .filter(engine -> !beforeAdditions.contains(engine))
+                .toList();
         Ordering.chain(graph, managerRestarts);
         if (addManagersFirst) {
             Ordering.order(graph, beforeAdditions, Ordering.additions(graph, newManagers::contains));
             Ordering.order(graph, Ordering.additions(graph, newManagers::contains), managerRestarts);
         }
         PlannedQuorum quorumAtRestart = addManagersFirst ? currentQuorum.with(newManagers) : currentQuorum;
-        boolean removeManagersFirst =
-                managerRestarts.stream().anyMatch(engine -> isNeededForQuorum(quorumDuring(graph, quorumAtRestart, removals, engine), nodeOf(engine)));
+        boolean removeManagersFirst = managerRestarts.stream()
+                .anyMatch(engine ->
+                        isNeededForQuorum(quorumDuring(graph, quorumAtRestart, removals, engine), nodeOf(engine)));
         if (removeManagersFirst) {
             Ordering.order(graph, removals, managerRestarts);
         }
-        Ordering.order(graph, managerRestarts, Ordering.additions(graph, node -> !addManagersFirst || !newManagers.contains(node)));
+        Ordering.order(
+                graph,
+                managerRestarts,
+                Ordering.additions(graph, node -> !addManagersFirst || !newManagers.contains(node)));
         Ordering.order(graph, managerRestarts, Ordering.removals(graph, demotedManagers::contains));
         List<Diagnostic> diagnostics = new ArrayList<>(checkUnmonitoredReboots(graph, context, engines));
-        managerRestarts.forEach(engine -> checkQuorum(context, quorumDuring(graph, quorumAtRestart, removals, engine), nodeOf(engine))
-                .ifPresent(diagnostics::add));
+        managerRestarts.forEach(
+                engine -> checkQuorum(context, quorumDuring(graph, quorumAtRestart, removals, engine), nodeOf(engine))
+                        .ifPresent(diagnostics::add));
         if (context.change(Cluster.ADDRESS) instanceof Change.Create) {
             checkSwarmNotInState(currentQuorum, engines).ifPresent(diagnostics::add);
         }
@@ -121,7 +130,8 @@ public final class OneManagerEngineAtATime implements OrderRule {
      * Returns an error if manager hosts reboot without the node steps that wait for them. A rebooted host is reachable
      * long before its engine is a manager again, and only the node's steps wait for that.
      */
-    private static List<Diagnostic> checkUnmonitoredReboots(StepGraph graph, PlanContext context, List<StepRange> engines) {
+    private static List<Diagnostic> checkUnmonitoredReboots(
+            StepGraph graph, PlanContext context, List<StepRange> engines) {
         List<Address> nodes =
                 engines.stream().map(OneManagerEngineAtATime::nodeOf).toList();
         String hosts = nodes.stream()
@@ -136,8 +146,10 @@ public final class OneManagerEngineAtATime implements OrderRule {
         String targets = nodes.stream().map(node -> " -target='" + node + "'").collect(Collectors.joining());
         return List.of(Diagnostic.error(
                         "Several managers would be down at once",
-                        "This plan reboots " + hosts + ", but it excludes the steps that wait for each manager to return.")
-                .withHint("To reboot them one at a time, run this command without -refresh=false: skep apply" + targets));
+                        "This plan reboots " + hosts
+                                + ", but it excludes the steps that wait for each manager to return.")
+                .withHint(
+                        "To reboot them one at a time, run this command without -refresh=false: skep apply" + targets));
     }
 
     /**
@@ -154,7 +166,8 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /** Returns the managers at the time of an engine change, after the removals and unlocks that precede it. */
-    private static PlannedQuorum quorumDuring(StepGraph graph, PlannedQuorum quorum, List<StepRange> removals, StepRange engine) {
+    private static PlannedQuorum quorumDuring(
+            StepGraph graph, PlannedQuorum quorum, List<StepRange> removals, StepRange engine) {
         TreeSet<Address> removed = new TreeSet<>();
         removals.stream()
                 .filter(removal -> graph.comesAfter(engine.first(), removal.last()))
@@ -167,7 +180,8 @@ public final class OneManagerEngineAtATime implements OrderRule {
      * In an autolocked swarm, the outage lasts until the manager is unlocked.
      */
     private static StepRange outageRange(StepGraph graph, List<Node> engineSteps) {
-        List<Node> nodeSteps = graph.steps(engineSteps.getFirst().step().address().as("node"));
+        List<Node> nodeSteps =
+                graph.steps(engineSteps.getFirst().step().address().as("node"));
         Node first = nodeSteps.stream()
                 .filter(step -> step.step() instanceof SnapshotServices || step.step() instanceof CheckUnlockKey)
                 .findFirst()
@@ -205,7 +219,9 @@ public final class OneManagerEngineAtATime implements OrderRule {
                         ? onlyManagerWarning(context, node)
                         : Diagnostic.error(
                                         "The swarm would lose its quorum",
-                                        "This plan changes the engine on " + node.label() + ", and only " + quorum.countReachableExcept(node) + " of " + quorum.managers().size() + " managers would remain reachable.")
+                                        "This plan changes the engine on " + node.label() + ", and only "
+                                                + quorum.countReachableExcept(node) + " of "
+                                                + quorum.managers().size() + " managers would remain reachable.")
                                 .withHint("Bring the other managers back online or add a manager first."));
     }
 
@@ -215,7 +231,9 @@ public final class OneManagerEngineAtATime implements OrderRule {
                         "The swarm has no manager while the engine on " + node.label() + " restarts.")
                 .withHint(
                         Autolock.isEnabled(context)
-                                ? "The manager will be locked after the restart. skep does not change its engine unless " + Autolock.KEY_VARIABLE + " is set to the output of `docker swarm unlock-key -q` on that host."
+                                ? "The manager will be locked after the restart. skep does not change its engine unless "
+                                        + Autolock.KEY_VARIABLE
+                                        + " is set to the output of `docker swarm unlock-key -q` on that host."
                                 : "Use three managers to keep the swarm available during a restart.");
     }
 

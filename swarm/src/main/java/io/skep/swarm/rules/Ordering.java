@@ -85,7 +85,8 @@ final class Ordering {
         for (Node node : graph.steps()) {
             Address address = node.step().address();
             if (address.kind().equals(kind) && stepFilter.test(node.step())) {
-                ranges.merge(address, new StepRange(node, node), (existing, _) -> new StepRange(existing.first(), node));
+                ranges.merge(
+                        address, new StepRange(node, node), (existing, _) -> new StepRange(existing.first(), node));
             }
         }
         return List.copyOf(ranges.values());
@@ -135,7 +136,8 @@ final class Ordering {
      */
     static boolean reboots(StepGraph graph, PlanContext context, Address host) {
         return context.change(host) instanceof Change.Update update
-                && update.differences().stream().noneMatch(difference -> difference.path().equals("ready"))
+                && update.differences().stream()
+                        .noneMatch(difference -> difference.path().equals("ready"))
                 && graph.steps(host).stream().anyMatch(step -> step.id().endsWith("ReachHost"));
     }
 
@@ -145,8 +147,11 @@ final class Ordering {
      */
     static boolean hasUnmonitoredOutage(StepGraph graph, PlanContext context, Address node) {
         boolean hasOutage = EngineOutage.isPlanned(context, node) || reboots(graph, context, node.as("host"));
-        boolean remainsInSwarm = context.change(node) instanceof Change.NoOp || context.change(node) instanceof Change.Update;
-        return hasOutage && remainsInSwarm && graph.steps(node).stream().noneMatch(step -> step.step() instanceof CheckUpgraded);
+        boolean remainsInSwarm =
+                context.change(node) instanceof Change.NoOp || context.change(node) instanceof Change.Update;
+        return hasOutage
+                && remainsInSwarm
+                && graph.steps(node).stream().noneMatch(step -> step.step() instanceof CheckUpgraded);
     }
 
     private static List<StepRange> ranges(StepGraph graph, Predicate<Address> nodeFilter, Predicate<Step> stepFilter) {

@@ -33,7 +33,8 @@ public final class ProtectIngress implements OrderRule {
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> ingressSteps = graph.steps().stream()
                 .filter(node -> node.step().address().kind().equals("network"))
-                .filter(node -> createsOrDestroysIngress(context.change(node.step().address())))
+                .filter(node ->
+                        createsOrDestroysIngress(context.change(node.step().address())))
                 .toList();
         if (ingressSteps.isEmpty()) {
             return List.of();
@@ -94,7 +95,8 @@ public final class ProtectIngress implements OrderRule {
     private static Diagnostic ingressInUseError(Address network, Address service) {
         return Diagnostic.error(
                         "The routing mesh is in use",
-                        network + " is the ingress network and cannot be changed while " + service + " publishes ports through it.")
+                        network + " is the ingress network and cannot be changed while " + service
+                                + " publishes ports through it.")
                 .withHint(
                         "Remove the service's ports or set mode = \"host\" on them, and apply. Then change the network and restore the ports.");
     }

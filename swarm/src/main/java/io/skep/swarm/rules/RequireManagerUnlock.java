@@ -40,16 +40,22 @@ public final class RequireManagerUnlock implements OrderRule {
         Set<Address> unlockedOrDemoted = Ordering.addressesWith(graph, UnlockNode.class);
         unlockedOrDemoted.addAll(Ordering.addressesWith(graph, DemoteNode.class));
         return context.desiredAddresses("node").stream()
-                .filter(node -> !unlockedOrDemoted.contains(node) && restarts(graph, context, node) && mayBeManager(context, node))
+                .filter(node -> !unlockedOrDemoted.contains(node)
+                        && restarts(graph, context, node)
+                        && mayBeManager(context, node))
                 .map(node -> Diagnostic.error(
                                 "A manager would stay locked",
-                                "This plan restarts the engine on " + node.label() + " with autolock enabled. It cannot unlock the manager" + " afterward, because the node is excluded from the plan or could not be refreshed.")
-                        .withHint("Run `skep plan` again once the node is reachable. If you use -target, add -target='" + node + "'."))
+                                "This plan restarts the engine on " + node.label()
+                                        + " with autolock enabled. It cannot unlock the manager"
+                                        + " afterward, because the node is excluded from the plan or could not be refreshed.")
+                        .withHint("Run `skep plan` again once the node is reachable. If you use -target, add -target='"
+                                + node + "'."))
                 .toList();
     }
 
     private static boolean restarts(StepGraph graph, PlanContext context, Address node) {
-        return (EngineOutage.updatesRunningEngine(context.change(node.as("engine"))) && EngineOutage.isPlanned(context, node))
+        return (EngineOutage.updatesRunningEngine(context.change(node.as("engine")))
+                        && EngineOutage.isPlanned(context, node))
                 || Ordering.reboots(graph, context, node.as("host"));
     }
 

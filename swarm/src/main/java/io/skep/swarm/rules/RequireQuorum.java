@@ -48,7 +48,10 @@ public final class RequireQuorum implements OrderRule {
         }
         return List.of(Diagnostic.error(
                         "The swarm has lost its quorum",
-                        "The hosts of " + lost.size() + " of " + managers.size() + " managers are missing or being replaced (" + lost.stream().map(ObjectNames::displayName).collect(Collectors.joining(", ")) + "). The remaining managers cannot change the swarm.")
+                        "The hosts of " + lost.size() + " of " + managers.size()
+                                + " managers are missing or being replaced ("
+                                + lost.stream().map(ObjectNames::displayName).collect(Collectors.joining(", "))
+                                + "). The remaining managers cannot change the swarm.")
                 .withHint("Run `skep swarm recover` to recover the swarm from a remaining manager."));
     }
 }

@@ -48,7 +48,8 @@ public final class StartFirstNeedsCapacity implements OrderRule {
     private static Optional<Diagnostic> warning(PlanContext context, Change.Update update) {
         Entries spec = update.after();
         boolean reusesHostPort = hostPorts(spec).stream().anyMatch(hostPorts(update.before())::contains);
-        long maxPerNode = reusesHostPort ? 1 : Values.longOf(spec, "max_per_node").orElse(0L);
+        long maxPerNode =
+                reusesHostPort ? 1 : Values.longOf(spec, "max_per_node").orElse(0L);
         if (maxPerNode == 0) {
             return Optional.empty();
         }
@@ -66,7 +67,8 @@ public final class StartFirstNeedsCapacity implements OrderRule {
         if (tasks == 0 || tasks < eligibleNodes * maxPerNode) {
             return Optional.empty();
         }
-        String limit = reusesHostPort ? "its host-mode port allows only one task per node" : "max_per_node is " + maxPerNode;
+        String limit =
+                reusesHostPort ? "its host-mode port allows only one task per node" : "max_per_node is " + maxPerNode;
         return Optional.of(Diagnostic.warning(
                         "A start-first update has no capacity for a new task",
                         context.describe(update.address()) + " needs " + tasks + " tasks on " + eligibleNodes

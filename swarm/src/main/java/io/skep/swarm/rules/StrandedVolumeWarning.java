@@ -58,8 +58,8 @@ public final class StrandedVolumeWarning implements OrderRule {
         if (!removed.isEmpty()) {
             return Optional.of(Diagnostic.warning(
                             "A volume's data may be lost",
-                            "This plan removes or replaces " + formatNames(removed) + ". " + context.describe(service) + " uses "
-                                    + volumes + ", and loses whatever it has stored there.")
+                            "This plan removes or replaces " + formatNames(removed) + ". " + context.describe(service)
+                                    + " uses " + volumes + ", and loses whatever it has stored there.")
                     .withHint("Back up that data before you apply."));
         }
         SortedSet<Address> nodes = new TreeSet<>(context.desiredAddresses("node"));
@@ -68,7 +68,8 @@ public final class StrandedVolumeWarning implements OrderRule {
                 && !affected.isEmpty()
                 && PlannedNodes.eligible(context, placement, nodes).size() > 1;
         return mayMove
-                ? Optional.of(volumes.leftBehindWarning(context.describe(service), "This plan drains " + formatNames(affected) + "."))
+                ? Optional.of(volumes.leftBehindWarning(
+                        context.describe(service), "This plan drains " + formatNames(affected) + "."))
                 : Optional.empty();
     }
 

@@ -39,15 +39,16 @@ public final class SubnetCapacity implements OrderRule {
         for (Address service : context.desiredAddresses("service")) {
             Entries spec = context.spec(service).orElse(Entries.NONE);
             AddressDemand serviceDemand = AddressDemand.of(spec, nodes);
-            ServiceType.networks(spec).forEach(network -> demandByNetwork.merge(network, serviceDemand, AddressDemand::plus));
+            ServiceType.networks(spec)
+                    .forEach(network -> demandByNetwork.merge(network, serviceDemand, AddressDemand::plus));
             if (ProtectIngress.publishesThroughIngress(spec)) {
                 ingressDemands.add(serviceDemand);
             }
         }
         List<Diagnostic> diagnostics = new ArrayList<>();
         demandByNetwork.forEach((network, addresses) -> PlannedSubnets.of(context, network)
-                .flatMap(subnets ->
-                        checkCapacity(context, context.describe(network), subnets, addresses, Math.min(nodes, addresses.tasks())))
+                .flatMap(subnets -> checkCapacity(
+                        context, context.describe(network), subnets, addresses, Math.min(nodes, addresses.tasks())))
                 .ifPresent(diagnostics::add));
         ingressDemands.stream()
                 .reduce(AddressDemand::plus)
@@ -67,7 +68,8 @@ public final class SubnetCapacity implements OrderRule {
                 .findFirst();
         if (ingressNetwork.isPresent()) {
             return PlannedSubnets.of(context, ingressNetwork.get())
-                    .flatMap(subnets -> checkCapacity(context, context.describe(ingressNetwork.get()), subnets, demand, nodes));
+                    .flatMap(subnets ->
+                            checkCapacity(context, context.describe(ingressNetwork.get()), subnets, demand, nodes));
         }
         return checkCapacity(context, "The routing mesh", new PlannedSubnets(false, List.of(), 0), demand, nodes)
                 .map(problem -> problem.withHint(
@@ -91,9 +93,11 @@ public final class SubnetCapacity implements OrderRule {
         String breakdown =
                 "%d tasks, %d extra tasks during start-first updates, %d virtual IPs, %d load balancers (one per node), 1 gateway"
                         .formatted(demand.tasks(), demand.surge(), demand.virtualIps(), loadBalancers);
-        String subnetDescription = subnetKnown ? "its subnet " + subnets.format() : "the /" + prefixLength + " subnet that the swarm allocates";
-        String detail =
-                "%s needs %d addresses, and %s has %d usable addresses. Required: %s.".formatted(network, needed, subnetDescription, capacity, breakdown);
+        String subnetDescription = subnetKnown
+                ? "its subnet " + subnets.format()
+                : "the /" + prefixLength + " subnet that the swarm allocates";
+        String detail = "%s needs %d addresses, and %s has %d usable addresses. Required: %s."
+                .formatted(network, needed, subnetDescription, capacity, breakdown);
         Diagnostic problem = Diagnostic.error(needed >= capacity ? "Subnet too small" : "Subnet nearly full", detail)
                 .withHint(hint(subnets, needed));
         return Optional.of(needed >= capacity ? problem : problem.asWarning());

@@ -33,7 +33,8 @@ final class ContentDocument {
         String data = spec.path("Data").asString("");
         if (driver.has("Name")) {
             values.block(
-                    "driver", new ObservedValues().text("name", driver.path("Name")).map("options", driver.path("Options")));
+                    "driver",
+                    new ObservedValues().text("name", driver.path("Name")).map("options", driver.path("Options")));
         } else if (data.isEmpty()) {
             values.put(ContentSchema.UNKNOWN, Values.bool(true));
         } else {
@@ -65,8 +66,9 @@ final class ContentDocument {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-            boolean isPlainText = text.chars().allMatch(character -> character >= ' ' || character == '\n' || character == '\t')
-                    && Normalizer.isNormalized(text, Normalizer.Form.NFC);
+            boolean isPlainText =
+                    text.chars().allMatch(character -> character >= ' ' || character == '\n' || character == '\t')
+                            && Normalizer.isNormalized(text, Normalizer.Form.NFC);
             return isPlainText ? entries.with("value", Values.text(text)) : withBase64(data, entries);
         } catch (CharacterCodingException e) {
             return withBase64(data, entries);

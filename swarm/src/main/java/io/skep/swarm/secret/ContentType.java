@@ -35,7 +35,10 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
     /** Returns the block type for {@code secret "name" { ... }} or {@code config "name" { ... }}. */
     public static BlockType block(ContentKind contentKind) {
         return new ClusterBlock(
-                new ContentType(contentKind), _ -> List.of(), new ContentValidator(contentKind), UnaryOperator.identity());
+                new ContentType(contentKind),
+                _ -> List.of(),
+                new ContentValidator(contentKind),
+                UnaryOperator.identity());
     }
 
     @Override
@@ -62,14 +65,16 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
      * Finds the object by the name in the state, whose content may differ from the desired one. Without a stored name,
      * uses the name that the desired content would have.
      */
-    private Observed read(EngineReader manager, ReadContext context, RefreshTarget target) throws RemoteException, InterruptedException {
+    private Observed read(EngineReader manager, ReadContext context, RefreshTarget target)
+            throws RemoteException, InterruptedException {
         Address address = target.address();
         String lineage = context.ownership().lineage();
         Optional<String> storedName = Values.textOf(target.outputs(), "name");
         Optional<String> name = storedName.isPresent() || !ContentName.isKnown(target.spec())
                 ? storedName
                 : Optional.of(ContentName.of(address, target.spec(), lineage));
-        Optional<ObjectNode> existing = name.isEmpty() ? Optional.empty() : Contents.findByName(manager, contentKind, name.get());
+        Optional<ObjectNode> existing =
+                name.isEmpty() ? Optional.empty() : Contents.findByName(manager, contentKind, name.get());
         if (existing.isEmpty()) {
             return new Observed.Absent();
         }
@@ -86,16 +91,20 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
      * while a secret's is assumed to match the configuration.
      */
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         return Optional.of(Managers.read(context, manager -> {
             Optional<ObjectNode> existing = Contents.findByNameOrId(manager, contentKind, id);
             if (existing.isEmpty()) {
                 return new Observed.Absent();
             }
-            Optional<String> foreignReason = OwnerLabels.unmanagedReason(Contents.labels(existing.get()), context.ownership());
+            Optional<String> foreignReason =
+                    OwnerLabels.unmanagedReason(Contents.labels(existing.get()), context.ownership());
             Entries outputs = Contents.outputs(existing.get()).with(OwnerLabels.IMPORTED, Values.bool(true));
-            RefreshTarget adoptedTarget = new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
-            return foreignReason.filter(_ -> !OwnerLabels.hasNoOwner(Contents.labels(existing.get())))
+            RefreshTarget adoptedTarget =
+                    new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
+            return foreignReason
+                    .filter(_ -> !OwnerLabels.hasNoOwner(Contents.labels(existing.get())))
                     .<Observed>map(Observed.Foreign::new)
                     .orElseGet(() -> new Observed.Present(
                             ContentDocument.withContent(
@@ -114,7 +123,8 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
      */
     private static Entries observedValues(RefreshTarget target, ObjectNode object, String lineage) {
         Entries content = target.desired()
-                .filter(desired -> ContentName.isKnown(desired) && ContentName.hasSameContent(desired, target.spec(), lineage))
+                .filter(desired ->
+                        ContentName.isKnown(desired) && ContentName.hasSameContent(desired, target.spec(), lineage))
                 .orElse(target.spec());
         return content.with("labels", OwnerLabels.userLabels(Contents.labels(object)));
     }
@@ -139,8 +149,8 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
         return OwnedObjects.list(
                 context,
                 contentKind.listPath(),
-                object ->
-                        OwnerLabels.toOwnedResource(Contents.labels(object), context.ownership(), kind(), Contents.outputs(object)));
+                object -> OwnerLabels.toOwnedResource(
+                        Contents.labels(object), context.ownership(), kind(), Contents.outputs(object)));
     }
 
     @Override

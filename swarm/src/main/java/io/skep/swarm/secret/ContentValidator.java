@@ -21,7 +21,8 @@ record ContentValidator(ContentKind kind) implements Consumer<EvaluatedBlock> {
                         && !(body.get(name) instanceof Value.Nothing))
                 .count();
         if (sources != 1) {
-            String alternatives = kind == ContentKind.SECRET ? "value, base64, driver and unknown = true" : "value and base64";
+            String alternatives =
+                    kind == ContentKind.SECRET ? "value, base64, driver and unknown = true" : "value and base64";
             reportError(block, "must set exactly one of " + alternatives + ".");
         }
         if (kind == ContentKind.SECRET) {
@@ -29,7 +30,8 @@ record ContentValidator(ContentKind kind) implements Consumer<EvaluatedBlock> {
                     .filter(name -> body.get(name) instanceof Value.Text)
                     .forEach(name -> reportError(
                             block,
-                            "would appear in plain text in every plan and state. Set " + name + " from a sensitive variable, or use sensitive(file(\"...\"))."));
+                            "would appear in plain text in every plan and state. Set " + name
+                                    + " from a sensitive variable, or use sensitive(file(\"...\"))."));
         }
         if (body.get("base64") instanceof Value.Text(String text) && !isBase64(text)) {
             reportError(block, "has a base64 attribute that is not valid base64.");

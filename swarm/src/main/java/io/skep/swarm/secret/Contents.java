@@ -62,13 +62,14 @@ public final class Contents {
         return OwnerLabels.address(labels(object)).isEmpty()
                 && context.outputs(address.kind()).entrySet().stream()
                         .filter(each -> each.getKey().current().equals(address))
-                        .anyMatch(
-                                each -> foreignReason(object, context, each.getValue()).isEmpty());
+                        .anyMatch(each ->
+                                foreignReason(object, context, each.getValue()).isEmpty());
     }
 
     /** Returns why this topology does not own the object, or empty if it does. */
     static Optional<String> foreignReason(ObjectNode object, ReadContext context, Entries storedOutputs) {
-        return OwnerLabels.unmanagedReason(labels(object), context.ownership(), storedOutputs, ContentKind.ID, id(object));
+        return OwnerLabels.unmanagedReason(
+                labels(object), context.ownership(), storedOutputs, ContentKind.ID, id(object));
     }
 
     static String id(JsonNode object) {
@@ -96,7 +97,8 @@ public final class Contents {
      *
      * @param reference the reference as a spec stores it: {@code db} or {@code module.shop.secret.db}
      */
-    public static Entries resolveReference(EngineReader manager, ReadContext context, ContentKind kind, String reference)
+    public static Entries resolveReference(
+            EngineReader manager, ReadContext context, ContentKind kind, String reference)
             throws RemoteException, InterruptedException {
         Address address = ObjectNames.resolveReference(kind.keyword(), reference);
         Entries outputs = context.outputs(address);
@@ -105,7 +107,8 @@ public final class Contents {
         }
         return findByName(manager, kind, ObjectNames.dockerName(address))
                 .map(Contents::outputs)
-                .orElseThrow(() -> new RemoteException("The swarm has no " + kind.keyword() + " for " + address, false));
+                .orElseThrow(
+                        () -> new RemoteException("The swarm has no " + kind.keyword() + " for " + address, false));
     }
 
     /**

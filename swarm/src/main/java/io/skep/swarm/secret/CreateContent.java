@@ -36,7 +36,8 @@ public record CreateContent(Address address, Entries spec) implements Step {
         Entries desired = context.resolve(spec);
         if (Values.boolOf(desired, ContentSchema.UNKNOWN).orElse(false)) {
             throw new UserError(
-                    address + " has unknown = true and does not exist in the swarm, so skep has no content to create it" + " from. Set its value instead, or adopt an existing object with an import block");
+                    address + " has unknown = true and does not exist in the swarm, so skep has no content to create it"
+                            + " from. Set its value instead, or adopt an existing object with an import block");
         }
         return Managers.execute(context, manager -> create(manager, context, desired));
     }
@@ -55,7 +56,9 @@ public record CreateContent(Address address, Entries spec) implements Step {
         Optional<String> foreignReason = OwnerLabels.unmanagedReason(Contents.labels(object), context.ownership());
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "A " + address.kind() + " named " + name + " already exists in the swarm: " + foreignReason.get() + ". Choose another name, or run `docker " + address.kind() + " rm " + name + "` to remove it",
+                    "A " + address.kind() + " named " + name + " already exists in the swarm: " + foreignReason.get()
+                            + ". Choose another name, or run `docker " + address.kind() + " rm " + name
+                            + "` to remove it",
                     false);
         }
         return Contents.outputs(object);
@@ -74,7 +77,8 @@ public record CreateContent(Address address, Entries spec) implements Step {
                     .map("options", "Options");
         }
         Values.textOf(desired, "template")
-                .ifPresent(templateDriver -> DocumentWriter.getOrCreateObject(document, "Templating").put("Name", templateDriver));
+                .ifPresent(templateDriver ->
+                        DocumentWriter.getOrCreateObject(document, "Templating").put("Name", templateDriver));
         return document;
     }
 

@@ -19,7 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param removedLabels the labels to remove
  */
-public record LabelContent(Address address, Entries spec, @JsonProperty("dropped") Entries removedLabels) implements Step {
+public record LabelContent(
+        Address address,
+        Entries spec,
+        @JsonProperty("dropped") Entries removedLabels) implements Step {
 
     @Override
     public Address target() {

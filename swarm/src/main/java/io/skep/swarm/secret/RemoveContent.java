@@ -50,7 +50,8 @@ public record RemoveContent(Address address) implements Step {
                 () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId)));
     }
 
-    private static Optional<Entries> tryRemove(EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
+    private static Optional<Entries> tryRemove(
+            EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
         for (ObjectNode version : Contents.listOwned(manager, address, context)) {
@@ -59,7 +60,9 @@ public record RemoveContent(Address address) implements Step {
                 try {
                     manager.delete(kind.objectPath(id));
                 } catch (EngineError error) {
-                    throw error.engineMessage().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
+                    throw error.engineMessage().contains("in use")
+                            ? new RemoteException(ErrorText.of(error), true, error)
+                            : error;
                 }
             }
         }

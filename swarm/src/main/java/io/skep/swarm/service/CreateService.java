@@ -52,7 +52,8 @@ public record CreateService(Address address, Entries spec) implements Step {
         ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, desired, "");
         String id = manager.post(
                         ApiPath.to("/services/create"),
-                        ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership()),
+                        ServiceDocument.patch(
+                                EngineJson.object(), address, options.spec(), references, context.ownership()),
                         options.auth())
                 .path("ID")
                 .asString("");
@@ -68,7 +69,9 @@ public record CreateService(Address address, Entries spec) implements Step {
                 service.path("ID").asString(""));
         if (unmanagedReason.isPresent()) {
             throw new RemoteException(
-                    "Service " + name + " already exists in the swarm, and " + unmanagedReason.get() + ". Rename your service, or run `docker service rm " + name + "` to remove the existing one",
+                    "Service " + name + " already exists in the swarm, and " + unmanagedReason.get()
+                            + ". Rename your service, or run `docker service rm " + name
+                            + "` to remove the existing one",
                     false);
         }
     }

@@ -39,12 +39,13 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         ImagePolicy policy = ImagePolicy.of(desired.spec());
         Optional<ImageName> priorImage =
                 target.stored().flatMap(spec -> Values.textOf(spec, "image")).map(ImageName::new);
-        boolean unchanged = priorImage.filter(
-                        prior -> prior.equals(image) || prior.withoutDigest().equals(image))
+        boolean unchanged = priorImage
+                .filter(prior -> prior.equals(image) || prior.withoutDigest().equals(image))
                 .isPresent();
         boolean imported = priorImage.isEmpty() && observed instanceof Observed.Present;
         if (unchanged && policy != ImagePolicy.ALWAYS) {
-            return priorImage.filter(_ -> policy == ImagePolicy.CHANGED)
+            return priorImage
+                    .filter(_ -> policy == ImagePolicy.CHANGED)
                     .map(ImagePinner::pinTo)
                     .orElse(PinnedSpec.NONE);
         }
@@ -68,8 +69,10 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             }
             case Registry.LookupResult.Resolved resolved -> {
                 checkPlatforms(manager, resolved, image).ifPresent(diagnostics::add);
-                ImageName pinnedImage = image.hasDigest() || resolved.digest().isEmpty() ? image : image.withDigest(resolved.digest());
-                yield new PinnedSpec(Entries.NONE.with("image", plannedImage(manager, pinnedImage, observed)), diagnostics);
+                ImageName pinnedImage =
+                        image.hasDigest() || resolved.digest().isEmpty() ? image : image.withDigest(resolved.digest());
+                yield new PinnedSpec(
+                        Entries.NONE.with("image", plannedImage(manager, pinnedImage, observed)), diagnostics);
             }
         };
     }
@@ -81,7 +84,8 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         try {
             return Registry.authFor(context, image);
         } catch (RemoteException e) {
-            diagnostics.add(Diagnostic.error("Cannot read registry credentials", describeResource() + ": " + ErrorText.of(e) + ".")
+            diagnostics.add(Diagnostic.error(
+                            "Cannot read registry credentials", describeResource() + ": " + ErrorText.of(e) + ".")
                     .withHint("Run `docker login`, or set registry_auth = false.")
                     .asWarning());
             return RegistryAuth.NONE;
@@ -92,7 +96,8 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
      * Returns the image value to plan. If the service already runs this digest, returns the observed value, so that
      * pinning alone is not a change.
      */
-    private Value plannedImage(EngineReader manager, ImageName pinnedImage, Observed observed) throws InterruptedException {
+    private Value plannedImage(EngineReader manager, ImageName pinnedImage, Observed observed)
+            throws InterruptedException {
         if (observed instanceof Observed.Present(Entries values, var _)) {
             try {
                 boolean alreadyRunning = Services.find(manager, ObjectNames.dockerName(desired.address()))
@@ -109,10 +114,12 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         return Values.text(pinnedImage.text());
     }
 
-    private Optional<Diagnostic> checkPlatforms(EngineReader manager, Registry.LookupResult.Resolved resolved, ImageName image)
+    private Optional<Diagnostic> checkPlatforms(
+            EngineReader manager, Registry.LookupResult.Resolved resolved, ImageName image)
             throws InterruptedException {
         try {
-            return PlatformEligibility.incompatibleNodes(manager.list(ApiPath.to("/nodes")), desired.spec(), resolved.platforms())
+            return PlatformEligibility.incompatibleNodes(
+                            manager.list(ApiPath.to("/nodes")), desired.spec(), resolved.platforms())
                     .map(mismatch -> mismatch.diagnostic(describeResource() + ": image " + image.text()));
         } catch (RemoteException e) {
             return Optional.empty();
@@ -122,7 +129,8 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     private Diagnostic unresolvedWarning(ImageName image, String reason) {
         return Diagnostic.error(
                         "Cannot resolve image",
-                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
+                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason
+                                + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
                 .withHint("If the nodes already have the image, set resolve_image = \"never\".")
                 .asWarning();
     }

@@ -54,7 +54,8 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
     public static RebalanceOperation of(ReadContext context, State state, Collection<String> requested)
             throws RemoteException, InterruptedException {
         EngineReader manager = switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() -> throw new UserError("There is nothing to rebalance because the swarm does not exist.");
+            case Managers.SearchResult.NoSwarm() ->
+                throw new UserError("There is nothing to rebalance because the swarm does not exist.");
             case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
@@ -74,10 +75,12 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
             if (reason.isPresent() && (!requested.isEmpty() || !spread.even())) {
                 notes.add("service " + ObjectNames.dockerName(address) + " " + reason.get());
             } else if (reason.isEmpty() && !spread.even()) {
-                uneven.add(new UnevenService(address, countsByHostname(spread, nodes), updatePolicy(service.path("Spec"))));
+                uneven.add(new UnevenService(
+                        address, countsByHostname(spread, nodes), updatePolicy(service.path("Spec"))));
                 LocalVolumes volumes = LocalVolumes.of(service.path("Spec"));
                 if (!volumes.isEmpty()) {
-                    notes.add("service " + ObjectNames.dockerName(address) + " uses " + volumes + ", so a task that moves to another node starts without that data");
+                    notes.add("service " + ObjectNames.dockerName(address) + " uses " + volumes
+                            + ", so a task that moves to another node starts without that data");
                 }
             }
         }
@@ -104,7 +107,8 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
         List<Address> managed = state.resources().keySet().stream()
                 .filter(address -> address.kind().equals("service"))
                 .filter(address -> services.stream()
-                        .anyMatch(candidate -> hasName(candidate, ObjectNames.dockerName(address)) && ServiceType.listOwned(context, candidate)))
+                        .anyMatch(candidate -> hasName(candidate, ObjectNames.dockerName(address))
+                                && ServiceType.listOwned(context, candidate)))
                 .toList();
         if (requested.isEmpty()) {
             return managed;
@@ -112,8 +116,8 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
         List<Address> selected = new ArrayList<>();
         for (String name : requested) {
             selected.add(managed.stream()
-                    .filter(candidate ->
-                            candidate.toString().equals(name) || ObjectNames.dockerName(candidate).equals(name))
+                    .filter(candidate -> candidate.toString().equals(name)
+                            || ObjectNames.dockerName(candidate).equals(name))
                     .findFirst()
                     .orElseThrow(() -> new UserError(
                             services.stream().anyMatch(candidate -> hasName(candidate, name))

@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record RemoveService(Address address) implements Step {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Set<String> TERMINAL_STATES = Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
+    private static final Set<String> TERMINAL_STATES =
+            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
 
     @Override
     public Address target() {
@@ -52,7 +53,8 @@ public record RemoveService(Address address) implements Step {
         return Entries.NONE;
     }
 
-    private Optional<String> remove(EngineApi manager, ApplyContext context) throws RemoteException, InterruptedException {
+    private Optional<String> remove(EngineApi manager, ApplyContext context)
+            throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = Services.find(manager, ObjectNames.dockerName(address))
                 .filter(found -> OwnerLabels.unmanagedReason(
                                 found.path("Spec").path("Labels"),

@@ -59,7 +59,8 @@ public record RespreadService(Address address, Entries spec) implements Step {
         if (spread.even()) {
             return Entries.NONE.with(ACCEPTED_SPREAD, Values.text(""));
         }
-        context.progress("service " + ObjectNames.dockerName(address) + " remains unevenly spread; its reservations or published ports may rule out other nodes");
+        context.progress("service " + ObjectNames.dockerName(address)
+                + " remains unevenly spread; its reservations or published ports may rule out other nodes");
         return Entries.NONE.with(ACCEPTED_SPREAD, Values.text(spread.fingerprint()));
     }
 
@@ -75,14 +76,15 @@ public record RespreadService(Address address, Entries spec) implements Step {
         ObjectNode service = readService(context);
         return Managers.execute(
                 context,
-                manager -> TaskSpread.of(service, manager.list(ApiPath.to("/nodes")), manager.list(ApiPath.to("/tasks"))));
+                manager ->
+                        TaskSpread.of(service, manager.list(ApiPath.to("/nodes")), manager.list(ApiPath.to("/tasks"))));
     }
 
     private void forceUpdate(ApplyContext context) throws RemoteException, InterruptedException {
         String id = readService(context).path("ID").asString("");
         Managers.execute(
                 context,
-                manager ->
-                        manager.updateSpec(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), PausedUpdate::forceUpdate));
+                manager -> manager.updateSpec(
+                        ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), PausedUpdate::forceUpdate));
     }
 }

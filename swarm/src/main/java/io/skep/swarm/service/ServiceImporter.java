@@ -40,7 +40,8 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
             "mount.bind.propagation", Values.text("rprivate"),
             "isolation", Values.text("default")));
 
-    private static final Set<String> ENGINE_MANAGED_FIELDS = Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
+    private static final Set<String> ENGINE_MANAGED_FIELDS =
+            Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
 
     /** Returns all services in the swarm, regardless of who created them. */
     public static List<ObjectNode> listServices(EngineReader manager) throws RemoteException, InterruptedException {
@@ -58,7 +59,11 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
         List<String> unsupported = new ArrayList<>(UnsupportedFields.fields(
                 service.path("Spec"),
                 ServiceDocument.patch(
-                        EngineJson.object(), address, observed, new ServiceReferences(networkIds, secretsAndConfigs), new Ownership("", "")),
+                        EngineJson.object(),
+                        address,
+                        observed,
+                        new ServiceReferences(networkIds, secretsAndConfigs),
+                        new Ownership("", "")),
                 ENGINE_MANAGED_FIELDS));
         Entries desired = ServiceDocument.normalize(NonDefaultValues.withDefaults(ServiceSchema.SCHEMA, body));
         unsupported.addAll(UnsupportedFields.differences(ServiceSchema.SCHEMA, desired, observe(service, desired)));
@@ -68,7 +73,8 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
 
     private Entries observe(ObjectNode service, Entries reference) {
         Map<String, String> names = new HashMap<>();
-        secretsAndConfigs.values()
+        secretsAndConfigs
+                .values()
                 .forEach(outputsByName -> outputsByName.forEach((name, outputs) ->
                         Values.textOf(outputs, ContentKind.ID).ifPresent(id -> names.put(id, name))));
         return ServiceDocument.read(service, reference, networks, names);

@@ -125,7 +125,8 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
         return new ImagePinner(context, desired, target).pin(observed);
     }
 
@@ -142,7 +143,8 @@ public final class ServiceType implements ResourceType {
         String kind = dependencyChange.address().kind();
         boolean isNetwork = kind.equals("network");
         boolean recreated = dependencyChange instanceof Change.Create
-                || (dependencyChange instanceof Change.Replace replace && (replace.createBeforeDestroy() || !isNetwork));
+                || (dependencyChange instanceof Change.Replace replace
+                        && (replace.createBeforeDestroy() || !isNetwork));
         return recreated && references(desired).contains(dependencyChange.address())
                 ? List.of(new Difference(
                         isNetwork ? "networks" : kind,
@@ -153,7 +155,8 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         return Optional.of(AdoptionCheck.of(
                 this,
                 context,

@@ -20,7 +20,8 @@ final class ServiceValidator {
             reportInvalid(
                     block,
                     "image",
-                    "\"" + image + "\" is not a valid image name. Use a name such as " + "\"registry.example.org/shop/web:1.2\". Everything before the tag must be lowercase.");
+                    "\"" + image + "\" is not a valid image name. Use a name such as "
+                            + "\"registry.example.org/shop/web:1.2\". Everything before the tag must be lowercase.");
         }
         for (Value value : Values.itemsOf(block.body(), "constraints")) {
             if (value instanceof Value.Text(String constraint)

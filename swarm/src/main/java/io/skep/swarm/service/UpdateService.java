@@ -28,7 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param removed the labels and attributes to remove
  */
-public record UpdateService(Address address, Entries spec, @JsonProperty("dropped") Entries removed) implements Step {
+public record UpdateService(
+        Address address,
+        Entries spec,
+        @JsonProperty("dropped") Entries removed) implements Step {
 
     @Override
     public Address target() {
@@ -81,6 +84,8 @@ public record UpdateService(Address address, Entries spec, @JsonProperty("droppe
      * their template changes.
      */
     private static ObjectNode forceIfPaused(ObjectNode service, ObjectNode spec) {
-        return PausedUpdate.isPaused(service) && EngineJson.isEquivalent(spec, service.path("Spec")) ? PausedUpdate.forceUpdate(spec) : spec;
+        return PausedUpdate.isPaused(service) && EngineJson.isEquivalent(spec, service.path("Spec"))
+                ? PausedUpdate.forceUpdate(spec)
+                : spec;
     }
 }

@@ -89,7 +89,10 @@ public final class StackBlock implements BlockType {
         List<String> paths = composePaths(body.get("compose"));
         if (paths.isEmpty()) {
             block.diagnostics()
-                    .error("Incorrect value type", "\"compose\" must be a file path or a list of file paths.", composeLocation);
+                    .error(
+                            "Incorrect value type",
+                            "\"compose\" must be a file path or a list of file paths.",
+                            composeLocation);
             return List.of();
         }
         Entries environment = Values.entriesOf(body, "environment");
@@ -97,11 +100,13 @@ public final class StackBlock implements BlockType {
             block.diagnostics()
                     .error(
                             "Value not known until apply",
-                            "A variable of " + block.address() + " is known only after apply, but skep must interpolate a stack's Compose files when it plans.",
+                            "A variable of " + block.address()
+                                    + " is known only after apply, but skep must interpolate a stack's Compose files when it plans.",
                             block.sourceRanges().getOrDefault("environment", block.range()));
             return List.of();
         }
-        ComposeReader reader = new ComposeReader(block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
+        ComposeReader reader = new ComposeReader(
+                block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
         ComposeVariables variables = reader.withDotEnv(
                 new ComposeVariables(environment, block.files().environment(), Map.of()),
                 FilePaths.directoryOf(paths.getFirst()),
@@ -120,7 +125,8 @@ public final class StackBlock implements BlockType {
         if (block.diagnostics().hasErrors() || !PortsConverter.isWithinLimit(model, block.diagnostics())) {
             return List.of();
         }
-        UnsupportedKeys unsupportedKeys = new UnsupportedKeys(Values.boolOf(body, "strict").orElse(false), block.diagnostics());
+        UnsupportedKeys unsupportedKeys =
+                new UnsupportedKeys(Values.boolOf(body, "strict").orElse(false), block.diagnostics());
         StackModel stack = new StackModel(
                 Profiles.filter(model, Values.textsOf(body, "profiles")),
                 new StackNames(block.address()),

@@ -48,7 +48,8 @@ final class SubnetUsageCounter {
         for (ObjectNode task : tasks) {
             boolean running = task.path("DesiredState").asString("").equals("running");
             for (JsonNode attachment : task.path("NetworksAttachments")) {
-                if (running && attachment.path("Network").path("ID").asString("").equals(networkId)) {
+                if (running
+                        && attachment.path("Network").path("ID").asString("").equals(networkId)) {
                     attachment.path("Addresses").forEach(address -> addresses.add(address.asString("")));
                     nodes.add(task.path("NodeID").asString(""));
                 }

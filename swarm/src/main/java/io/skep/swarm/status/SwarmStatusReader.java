@@ -53,7 +53,8 @@ public final class SwarmStatusReader {
                         .asString("")));
     }
 
-    private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes) throws InterruptedException {
+    private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes)
+            throws InterruptedException {
         Map<String, Address> hosts = new TreeMap<>();
         context.outputs("node")
                 .forEach((address, outputs) ->
@@ -99,10 +100,13 @@ public final class SwarmStatusReader {
      * Returns the expiry time of a node's certificate. An unreachable host yields empty, because its node's state
      * already shows the problem.
      */
-    private static Optional<Instant> readCertificateExpiry(ReadContext context, Address host) throws InterruptedException {
+    private static Optional<Instant> readCertificateExpiry(ReadContext context, Address host)
+            throws InterruptedException {
         try {
-            String root =
-                    HostEngines.reader(context, host).info().path("DockerRootDir").asString("/var/lib/docker");
+            String root = HostEngines.reader(context, host)
+                    .info()
+                    .path("DockerRootDir")
+                    .asString("/var/lib/docker");
             return context.connectReadOnly(host)
                     .download(root + "/swarm/certificates/swarm-node.crt")
                     .flatMap(CertificateExpiry::parse);
@@ -111,7 +115,8 @@ public final class SwarmStatusReader {
         }
     }
 
-    private static List<ServiceStatus> serviceStatuses(ReadContext context, List<ObjectNode> services, List<ObjectNode> tasks) {
+    private static List<ServiceStatus> serviceStatuses(
+            ReadContext context, List<ObjectNode> services, List<ObjectNode> tasks) {
         List<ServiceStatus> statuses = new ArrayList<>();
         for (ObjectNode service : services) {
             JsonNode spec = service.path("Spec");

@@ -37,7 +37,9 @@ final class TaskCounts {
                 mode.path("ReplicatedJob").path("TotalCompletions").asLong(1);
             case "global" -> globalSlots(tasks);
             default ->
-                tasks.stream().filter(task -> desiredState(task).equals("complete")).count();
+                tasks.stream()
+                        .filter(task -> desiredState(task).equals("complete"))
+                        .count();
         };
     }
 

@@ -33,7 +33,8 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
             if (service.isPresent()) {
                 services.add(service.get());
             } else {
-                hosts.add(HostLookup.find(knownHosts, arg).orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
+                hosts.add(HostLookup.find(knownHosts, arg)
+                        .orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
             }
         }
         return new TaskFilter(services, hosts);
@@ -50,7 +51,9 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
     }
 
     private static UserError notFound(String arg, Collection<String> services, Collection<Address> hosts) {
-        return new UserError("No service or host is named " + arg + ". Services: " + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: " + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
+        return new UserError("No service or host is named " + arg + ". Services: "
+                + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: "
+                + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
     }
 
     /** Returns the tasks that match this filter. */

@@ -44,7 +44,8 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     }
 
     /** Reads the tasks from the given manager. */
-    public static TaskListing read(ReadContext context, EngineReader manager) throws RemoteException, InterruptedException {
+    public static TaskListing read(ReadContext context, EngineReader manager)
+            throws RemoteException, InterruptedException {
         SortedMap<String, String> services = new TreeMap<>();
         for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
             services.put(

@@ -38,7 +38,8 @@ public record CreateVolume(Address address, Entries spec) implements Step {
         String name = ObjectNames.dockerName(address);
         Optional<ObjectNode> existing = Volumes.findByName(manager, name);
         if (existing.isEmpty()) {
-            manager.post(ApiPath.to("/volumes/create"), VolumeDocument.createRequest(address, desired, context.ownership()));
+            manager.post(
+                    ApiPath.to("/volumes/create"), VolumeDocument.createRequest(address, desired, context.ownership()));
             existing = Volumes.findByName(manager, name);
         }
         ObjectNode volume = existing.orElseThrow(() ->
@@ -46,7 +47,8 @@ public record CreateVolume(Address address, Entries spec) implements Step {
         Optional<String> foreignReason = OwnerLabels.unmanagedReason(volume.path("Labels"), context.ownership());
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "A volume named " + name + " already exists in the swarm: " + foreignReason.get() + ". Choose another name, or run `docker volume rm " + name + "` to remove it",
+                    "A volume named " + name + " already exists in the swarm: " + foreignReason.get()
+                            + ". Choose another name, or run `docker volume rm " + name + "` to remove it",
                     false);
         }
         return VolumeDocument.outputs(volume);

@@ -61,7 +61,9 @@ public record RemoveVolume(Address address) implements Step {
         try {
             manager.delete(Volumes.apiPath(drained));
         } catch (EngineError error) {
-            throw error.engineMessage().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
+            throw error.engineMessage().contains("in use")
+                    ? new RemoteException(ErrorText.of(error), true, error)
+                    : error;
         }
         // The storage plugin removes the volume asynchronously, so poll again.
         return Optional.empty();

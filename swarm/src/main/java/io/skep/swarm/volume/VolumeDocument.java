@@ -75,7 +75,8 @@ final class VolumeDocument {
 
     private static void convertTopologies(Entries spec, String name, ObjectNode cluster, String field) {
         for (Value topology : Values.itemsOf(spec, name)) {
-            ArrayNode list = DocumentWriter.getOrCreateObject(cluster, "AccessibilityRequirements").withArray(field);
+            ArrayNode list = DocumentWriter.getOrCreateObject(cluster, "AccessibilityRequirements")
+                    .withArray(field);
             if (topology instanceof Entries segments) {
                 DocumentWriter.map(list.addObject(), "Segments", Values.textMapOf(segments, "segments"));
             }
@@ -124,8 +125,8 @@ final class VolumeDocument {
 
     private static List<Entries> convertTopologies(JsonNode documents) {
         List<Entries> topologies = new ArrayList<>();
-        documents.forEach(each ->
-                topologies.add(new ObservedValues().map("segments", each.path("Segments")).entries()));
+        documents.forEach(each -> topologies.add(
+                new ObservedValues().map("segments", each.path("Segments")).entries()));
         return topologies;
     }
 

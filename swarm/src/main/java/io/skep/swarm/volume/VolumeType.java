@@ -62,10 +62,12 @@ public final class VolumeType implements ResourceType {
         if (volume.isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<String> foreignReason = OwnerLabels.unmanagedReason(volume.get().path("Labels"), context.ownership());
+        Optional<String> foreignReason =
+                OwnerLabels.unmanagedReason(volume.get().path("Labels"), context.ownership());
         return foreignReason.isPresent()
                 ? new Observed.Foreign("volume " + name + " already exists: " + foreignReason.get())
-                : new Observed.Present(VolumeDocument.observedValues(volume.get()), VolumeDocument.outputs(volume.get()));
+                : new Observed.Present(
+                        VolumeDocument.observedValues(volume.get()), VolumeDocument.outputs(volume.get()));
     }
 
     @Override
@@ -81,7 +83,8 @@ public final class VolumeType implements ResourceType {
             case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
             case Managers.SearchResult.Reached reached -> {
                 for (ObjectNode volume : Volumes.list(reached.engine())) {
-                    OwnerLabels.toOwnedResource(volume.path("Labels"), context.ownership(), kind(), VolumeDocument.outputs(volume))
+                    OwnerLabels.toOwnedResource(
+                                    volume.path("Labels"), context.ownership(), kind(), VolumeDocument.outputs(volume))
                             .ifPresent(owned::add);
                 }
             }

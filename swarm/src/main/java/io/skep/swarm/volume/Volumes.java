@@ -34,14 +34,16 @@ final class Volumes {
     }
 
     /** Finds the cluster volume with exactly this name. */
-    static Optional<ObjectNode> findByName(EngineReader manager, String name) throws RemoteException, InterruptedException {
+    static Optional<ObjectNode> findByName(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
         return list(manager).stream()
                 .filter(volume -> volume.path("Name").asString("").equals(name))
                 .findFirst();
     }
 
     /** Throws a {@link io.skep.plans.failure.UserError} if the engine is too old to support cluster volumes. */
-    static void checkApiVersion(EngineReader manager, Address address, Entries spec) throws RemoteException, InterruptedException {
+    static void checkApiVersion(EngineReader manager, Address address, Entries spec)
+            throws RemoteException, InterruptedException {
         ApiVersionCheck.check(manager, address, VolumeSchema.SCHEMA, spec);
     }
 

@@ -13,7 +13,8 @@ class LiveSwarmReaderTest {
 
     private static final Address WITH_LEADER = Address.of("host", "a");
     private static final Address LEADERLESS = Address.of("host", "x");
-    private static final String LEADERLESS_MESSAGE = "host.x is a manager of a swarm that has no leader, so it cannot report the swarm's ID";
+    private static final String LEADERLESS_MESSAGE =
+            "host.x is a manager of a swarm that has no leader, so it cannot report the swarm's ID";
 
     /** Creates a swarm that has a leader, plus a manager of another swarm that has lost its quorum. */
     private static Fleet fleet() throws Exception {

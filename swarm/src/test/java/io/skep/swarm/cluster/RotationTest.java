@@ -113,6 +113,7 @@ class RotationTest {
     }
 
     private static String digest(Fleet fleet) {
-        return Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "ca_digest").orElse("");
+        return Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "ca_digest")
+                .orElse("");
     }
 }

@@ -30,7 +30,14 @@ class SwarmSettingsLifecycleTest {
      * A setting with two values, its JSON pointer in the engine's swarm spec, and the JSON expected there for each
      * value and after removal.
      */
-    record Case(String name, Value first, Value second, String pointer, String firstJson, String secondJson, String defaultJson) {
+    record Case(
+            String name,
+            Value first,
+            Value second,
+            String pointer,
+            String firstJson,
+            String secondJson,
+            String defaultJson) {
         @Override
         public String toString() {
             return name;
@@ -99,7 +106,8 @@ class SwarmSettingsLifecycleTest {
     @MethodSource("cases")
     void a_setting_converges_when_it_is_set_changed_and_removed(Case each) throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
-        ResourceUpdateFixture swarm = new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
+        ResourceUpdateFixture swarm =
+                new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
 
         applyAndVerify(fleet, swarm, Entries.NONE.with(each.name(), each.first()), each, each.firstJson());
         applyAndVerify(fleet, swarm, Entries.NONE.with(each.name(), each.second()), each, each.secondJson());
@@ -122,13 +130,15 @@ class SwarmSettingsLifecycleTest {
     void every_setting_has_a_test_case() {
         TreeSet<String> covered = new TreeSet<>();
         cases().forEach(each -> covered.add(each.name()));
-        assertThat(covered).containsAll(SwarmSetting.ALL.stream().map(SwarmSetting::name).toList());
+        assertThat(covered)
+                .containsAll(SwarmSetting.ALL.stream().map(SwarmSetting::name).toList());
     }
 
     @Test
     void a_custom_root_certificate_reaches_every_node_and_updates_the_stored_digest() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
-        ResourceUpdateFixture swarm = new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
+        ResourceUpdateFixture swarm =
+                new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
         Entries customCa = Entries.NONE.with("ca", caBlock("ours", "secret-key-one"));
 
         swarm.apply(customCa);
@@ -151,14 +161,16 @@ class SwarmSettingsLifecycleTest {
     @Test
     void rotate_after_join_causes_no_swarm_update() throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
-        ResourceUpdateFixture swarm = new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
+        ResourceUpdateFixture swarm =
+                new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
         Entries spec = Entries.NONE.with("rotate_after_join", Values.bool(true));
         assertThat(new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, spec).differences(spec))
                 .isEmpty();
         assertThat(swarm.differences(Entries.NONE)).isEmpty();
     }
 
-    private static void applyAndVerify(Fleet fleet, ResourceUpdateFixture swarm, Entries spec, Case each, String expectedJson) throws Exception {
+    private static void applyAndVerify(
+            Fleet fleet, ResourceUpdateFixture swarm, Entries spec, Case each, String expectedJson) throws Exception {
         if (!jsonAt(fleet, each.pointer()).equals(expectedJson)) {
             assertThat(swarm.differences(spec)).isNotEmpty();
         }
@@ -173,7 +185,8 @@ class SwarmSettingsLifecycleTest {
     }
 
     private static String digest(Fleet fleet) {
-        return Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "ca_digest").orElse("");
+        return Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "ca_digest")
+                .orElse("");
     }
 
     private static Case number(String name, long first, long second, String pointer, long defaultValue) {

@@ -83,7 +83,8 @@ class SwarmTypeTest {
                 .containsExactly(
                         new DissolveSwarm(Cluster.ADDRESS),
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
-        assertThat(new SwarmType().planSteps(create, planContext.withDesired(Address.of("node", "a"), Fleet.spec("worker"))))
+        assertThat(new SwarmType()
+                        .planSteps(create, planContext.withDesired(Address.of("node", "a"), Fleet.spec("worker"))))
                 .containsExactly(
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE),
                         new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE));
@@ -92,8 +93,7 @@ class SwarmTypeTest {
     @Test
     void initializing_is_idempotent() throws Exception {
         Fleet fleet = new Fleet("a");
-        var steps = List.<Step>of(
-                new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE));
+        var steps = List.<Step>of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE));
         fleet.context.run(steps);
         fleet.context.run(steps);
 
@@ -107,9 +107,11 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a");
         fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
 
-        Observed.Present observed = (Observed.Present) fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC));
+        Observed.Present observed =
+                (Observed.Present) fleet.context.connectReadOnly(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC));
         SPEC.entries()
-                .forEach((name, desired) -> assertThat(observed.values().get(name)).isEqualTo(desired));
+                .forEach((name, desired) ->
+                        assertThat(observed.values().get(name)).isEqualTo(desired));
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("/swarm "));
     }
 
@@ -130,7 +132,8 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a");
         fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
         for (int attempt = 0; attempt < 2; attempt++) {
-            fleet.context.run(fleet.swarm.planSteps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
+            fleet.context.run(
+                    fleet.swarm.planSteps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
         }
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
         assertThat(fleet.engine("a").writes()).containsExactly("POST /swarm/init", "POST /swarm/leave");
@@ -145,8 +148,10 @@ class SwarmTypeTest {
         fleet.context.run(dissolve);
         assertThat(Cluster.id(fleet.context)).isEmpty();
         fleet.context.addOutputs(Cluster.ADDRESS, stored);
-        FakeSwarmContext foreignContext = new FakeSwarmContext(new Ownership("theirs", "another")).withHost("a", "10.0.0.10", fleet.engine("a"));
-        foreignContext.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
+        FakeSwarmContext foreignContext =
+                new FakeSwarmContext(new Ownership("theirs", "another")).withHost("a", "10.0.0.10", fleet.engine("a"));
+        foreignContext.run(
+                List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
         fleet.context.run(dissolve);
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
         fleet.context.addOutputs(Cluster.ADDRESS, stored);
@@ -157,12 +162,14 @@ class SwarmTypeTest {
     @Test
     void a_foreign_swarm_is_left_unchanged() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeSwarmContext foreignContext = new FakeSwarmContext(new Ownership("theirs", "another")).withHost("a", "10.0.0.10", engine);
-        foreignContext.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
+        FakeSwarmContext foreignContext =
+                new FakeSwarmContext(new Ownership("theirs", "another")).withHost("a", "10.0.0.10", engine);
+        foreignContext.run(
+                List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
         FakeSwarmContext ownContext = new FakeSwarmContext(Fleet.OWNERSHIP).withHost("a", "10.0.0.10", engine);
 
-        assertThatThrownBy(() ->
-                        ownContext.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE))))
+        assertThatThrownBy(() -> ownContext.run(
+                        List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("a is already in a swarm")
                 .hasMessageContaining("topology \"theirs\"")
@@ -221,7 +228,8 @@ class SwarmTypeTest {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
         FakeSwarmContext context = new FakeSwarmContext(Fleet.OWNERSHIP).withHost("a", "a.example.org", engine);
         engine.answers(
-                Command.readOnly("getent", "ahostsv4", "a.example.org"), new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
+                Command.readOnly("getent", "ahostsv4", "a.example.org"),
+                new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
         assertThatThrownBy(() -> AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
                 .hasMessageContaining("advertise_addr");
     }
@@ -242,8 +250,8 @@ class SwarmTypeTest {
 
     @Test
     void a_removed_setting_is_reset_to_its_default() {
-        Entries removals = SwarmDocument.removals(List.of(new Difference(
-                "task_history_limit", Values.number(3), Value.NOTHING, false)));
+        Entries removals = SwarmDocument.removals(
+                List.of(new Difference("task_history_limit", Values.number(3), Value.NOTHING, false)));
         assertThat(EngineJson.write(SwarmDocument.patch(EngineJson.object(), Entries.NONE, removals, Fleet.OWNERSHIP)))
                 .endsWith("\"Orchestration\":{\"TaskHistoryRetentionLimit\":5}}");
     }

@@ -52,7 +52,10 @@ class SwarmValidatorTest {
                 .with("election_tick", Values.number(3))
                 .with("autolock", Values.bool(true))
                 .with("rotate", Values.textEntries(Map.of("unlock_key", "1")))
-                .with("ca", Values.textEntries(Map.of("certificate", CA_CERTIFICATE)).with("key", KEY));
+                .with(
+                        "ca",
+                        Values.textEntries(Map.of("certificate", CA_CERTIFICATE))
+                                .with("key", KEY));
         assertThat(validate(body)).isEmpty();
     }
 
@@ -66,7 +69,10 @@ class SwarmValidatorTest {
     void ports_sizes_and_counts_have_limits() {
         assertThat(validate(number("data_path_port", 80)))
                 .containsExactly("data_path_port: data_path_port must be between 1024 and 49151, but it is 80.");
-        assertThat(validate(number("subnet_size", 30))).singleElement().asString().contains("between 1 and 29");
+        assertThat(validate(number("subnet_size", 30)))
+                .singleElement()
+                .asString()
+                .contains("between 1 and 29");
         assertThat(validate(number("snapshot_interval", 0)))
                 .singleElement()
                 .asString()
@@ -104,7 +110,8 @@ class SwarmValidatorTest {
 
     @Test
     void the_key_of_a_root_certificate_must_be_sensitive() {
-        Entries body = Entries.NONE.with("ca", Values.textEntries(Map.of("certificate", CA_CERTIFICATE, "key", "in clear")));
+        Entries body =
+                Entries.NONE.with("ca", Values.textEntries(Map.of("certificate", CA_CERTIFICATE, "key", "in clear")));
         assertThat(validate(body))
                 .singleElement()
                 .asString()
@@ -115,10 +122,11 @@ class SwarmValidatorTest {
 
     @Test
     void a_root_certificate_must_be_a_single_ca_certificate_with_a_signer() {
-        Entries leaf = Values.textEntries(Map.of("certificate", LEAF_CERTIFICATE)).with("key", KEY);
+        Entries leaf =
+                Values.textEntries(Map.of("certificate", LEAF_CERTIFICATE)).with("key", KEY);
         Entries invalid = Values.textEntries(Map.of("certificate", "none")).with("key", KEY);
-        Entries two =
-                Values.textEntries(Map.of("certificate", CA_CERTIFICATE + CA_CERTIFICATE)).with("key", KEY);
+        Entries two = Values.textEntries(Map.of("certificate", CA_CERTIFICATE + CA_CERTIFICATE))
+                .with("key", KEY);
         Entries keyless = Values.textEntries(Map.of("certificate", CA_CERTIFICATE));
         assertThat(validate(Entries.NONE.with("ca", leaf)))
                 .singleElement()
@@ -149,7 +157,8 @@ class SwarmValidatorTest {
 
     @Test
     void rejects_rotations_that_cannot_be_performed() {
-        Entries customCa = Values.textEntries(Map.of("certificate", CA_CERTIFICATE)).with("key", KEY);
+        Entries customCa =
+                Values.textEntries(Map.of("certificate", CA_CERTIFICATE)).with("key", KEY);
         assertThat(validate(rotate("ca").with("ca", customCa)))
                 .singleElement()
                 .asString()

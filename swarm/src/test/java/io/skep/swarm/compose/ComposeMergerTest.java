@@ -17,13 +17,15 @@ class ComposeMergerTest {
 
     private static Mapping parseWebService(String text) {
         String yaml = "services:\n  web:\n    " + text.strip().replace("\n", "\n    ") + "\n";
-        return ComposeYamlReader.read(new SourceFile("a.yaml", yaml), new Diagnostics()).orElseThrow();
+        return ComposeYamlReader.read(new SourceFile("a.yaml", yaml), new Diagnostics())
+                .orElseThrow();
     }
 
     private static String merged(String earlier, String later) {
-        return render(ComposeMerger.resolveTags(ComposeMerger.merge(parseWebService(earlier), parseWebService(later), ""))
-                .mapping("services")
-                .mapping("web"));
+        return render(
+                ComposeMerger.resolveTags(ComposeMerger.merge(parseWebService(earlier), parseWebService(later), ""))
+                        .mapping("services")
+                        .mapping("web"));
     }
 
     private static String render(YamlNode value) {
@@ -33,7 +35,8 @@ class ComposeMergerTest {
                         .map(each ->
                                 each.getKey() + ": " + render(each.getValue().value()))
                         .collect(Collectors.joining(", ", "{", "}"));
-            case Items list -> list.items().stream().map(ComposeMergerTest::render).collect(Collectors.joining(", ", "[", "]"));
+            case Items list ->
+                list.items().stream().map(ComposeMergerTest::render).collect(Collectors.joining(", ", "[", "]"));
             case Scalar scalar -> scalar.text();
         };
     }

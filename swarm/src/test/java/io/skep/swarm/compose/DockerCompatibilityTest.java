@@ -37,7 +37,8 @@ class DockerCompatibilityTest {
 
     @Test
     void tabs_between_tokens_and_a_closing_separator_are_accepted() {
-        StackFixture stack = StackFixture.of("services:\n  web:\n    image:\tnginx\n    user:\t\"a\tb\"\t# comment\n---\n");
+        StackFixture stack =
+                StackFixture.of("services:\n  web:\n    image:\tnginx\n    user:\t\"a\tb\"\t# comment\n---\n");
         assertThat(stack.webAttribute("user")).isEqualTo("\"a\\tb\"");
     }
 
@@ -45,9 +46,11 @@ class DockerCompatibilityTest {
     void names_and_booleans_are_normalized() {
         String web = "services: {web: {image: nginx, volumes: ['data:/data']}}\nvolumes:\n  data: ";
         assertThat(StackFixture.of(web + "{name: ''}").webAttribute("mount")).contains("\"shop_data\"");
-        assertThat(StackFixture.of(web + "{external: yes}").webAttribute("mount")).contains("source = \"data\"");
+        assertThat(StackFixture.of(web + "{external: yes}").webAttribute("mount"))
+                .contains("source = \"data\"");
         assertThat(diagnostics(StackFixture.of(web + "{external: maybe}"))).contains("must be true or false");
-        assertThat(StackFixture.service("environment: {init: yes}").webAttribute("env")).contains("\"yes\"");
+        assertThat(StackFixture.service("environment: {init: yes}").webAttribute("env"))
+                .contains("\"yes\"");
     }
 
     @Test
@@ -69,7 +72,8 @@ class DockerCompatibilityTest {
 
     @Test
     void interpolation_keeps_lone_dollars_in_defaults_and_is_limited() {
-        assertThat(StackFixture.service("user: ${A:-^/api$}").webAttribute("user")).isEqualTo("\"^/api$\"");
+        assertThat(StackFixture.service("user: ${A:-^/api$}").webAttribute("user"))
+                .isEqualTo("\"^/api$\"");
         assertThat(diagnostics(StackFixture.service("user: " + "${A:-".repeat(30_000) + "}".repeat(30_000))))
                 .contains("at most 100 levels");
         assertThat(diagnostics(envFile("A=x\n" + "A=$A$A\n".repeat(40)))).contains("at most 1 MiB");
@@ -85,17 +89,21 @@ class DockerCompatibilityTest {
 
     @Test
     void commands_are_split_as_by_docker() {
-        assertThat(StackFixture.service("command: sh -c \"echo \\$$A\"").webAttribute("args")).contains("\"echo $A\"");
+        assertThat(StackFixture.service("command: sh -c \"echo \\$$A\"").webAttribute("args"))
+                .contains("\"echo $A\"");
         assertThat(diagnostics(StackFixture.service("command: say it's"))).contains("quote is not closed");
     }
 
     @Test
     void likely_mistakes_are_reported_with_their_keys() {
-        assertThat(StackFixture.service("logging: {options: {tag: a}}").webAttribute("log")).contains("json-file");
+        assertThat(StackFixture.service("logging: {options: {tag: a}}").webAttribute("log"))
+                .contains("json-file");
         assertThat(diagnostics(merged("user: a", "secrets: [{source: key, mode: 440}]")))
                 .contains("mode 0670");
-        assertThat(diagnostics(StackFixture.service("logging: {options: {tag: a}}"))).contains("Logging driver not set");
-        assertThat(diagnostics(StackFixture.service("deploy: {resources: {limits: {cpus: 1}, reservations: {memory: x}}}")))
+        assertThat(diagnostics(StackFixture.service("logging: {options: {tag: a}}")))
+                .contains("Logging driver not set");
+        assertThat(diagnostics(
+                        StackFixture.service("deploy: {resources: {limits: {cpus: 1}, reservations: {memory: x}}}")))
                 .contains("services.web.deploy.resources.reservations.memory");
     }
 

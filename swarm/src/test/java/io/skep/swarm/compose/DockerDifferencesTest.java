@@ -83,7 +83,9 @@ class DockerDifferencesTest {
                 "environment: {A: 1, B: 1.5}, ports: ['8000-8001:80-81'], deploy: {replicas: 2}",
                 "environment: [A=2], ports: ['8001:90'], deploy: {replicas: 0}, user: '${UNSET:-app}'");
 
-        assertThat(stack.webAttribute("port")).contains("target = 80", "target = 90").doesNotContain("target = 81");
+        assertThat(stack.webAttribute("port"))
+                .contains("target = 80", "target = 90")
+                .doesNotContain("target = 81");
         assertThat(stack.messages()).isEmpty();
     }
 
@@ -94,7 +96,8 @@ class DockerDifferencesTest {
         assertThat(StackFixture.service("deploy: {mode: replicated-job, replicas: 010}")
                         .webAttribute("max_concurrent"))
                 .isEqualTo("8");
-        assertThat(StackFixture.service("extra_hosts: ['v6=[::1]']").webAttribute("hosts")).isEqualTo("[\"v6:::1\"]");
+        assertThat(StackFixture.service("extra_hosts: ['v6=[::1]']").webAttribute("hosts"))
+                .isEqualTo("[\"v6:::1\"]");
         assertThat(StackFixture.of("services: {web: {image: a, networks: [host]}}\nnetworks: {host: {external: true}}")
                         .webAttribute("network"))
                 .contains("aliases = []");
@@ -111,12 +114,15 @@ class DockerDifferencesTest {
     @Test
     void an_env_file_does_not_copy_a_sensitive_variable_into_text() {
         Value secret = new Value.Secret(Values.text("hunter2"), new Value.Source("var.password", Entries.NONE));
-        StackFixture stack = StackFixture.service("env_file: a.env").put("environment", Entries.NONE.with("PASS", secret));
+        StackFixture stack =
+                StackFixture.service("env_file: a.env").put("environment", Entries.NONE.with("PASS", secret));
 
         stack.files.withFile("a.env", "PASS");
         assertThat(stack.webAttribute("env")).contains("PASS").doesNotContain("hunter2");
         stack.files.withFile("a.env", "URL=pg://app:${PASS}@db");
-        assertThat(diagnostics(stack)).contains("Sensitive variable in a string").doesNotContain("hunter2");
+        assertThat(diagnostics(stack))
+                .contains("Sensitive variable in a string")
+                .doesNotContain("hunter2");
     }
 
     @Test
@@ -139,7 +145,8 @@ class DockerDifferencesTest {
     void enforces_size_and_depth_limits() {
         assertThat(diagnostics(StackFixture.of("x-a: [" + "a,".repeat(250_000) + "]")))
                 .contains("at most 250,000 values");
-        assertThat(diagnostics(StackFixture.of("x-a:\t" + "[".repeat(3_000_000)))).contains("100 levels");
+        assertThat(diagnostics(StackFixture.of("x-a:\t" + "[".repeat(3_000_000))))
+                .contains("100 levels");
         String chain = IntStream.range(0, 102)
                 .mapToObj(index -> "  s%d: {extends: s%d}\n".formatted(index, index + 1))
                 .collect(Collectors.joining());

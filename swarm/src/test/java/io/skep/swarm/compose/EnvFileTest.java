@@ -62,7 +62,8 @@ class EnvFileTest {
 
     @Test
     void raw_files_are_read_literally() throws Interpolation.InterpolationException {
-        assertThat(EnvFile.readRaw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty()).variables())
+        assertThat(EnvFile.readRaw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty())
+                        .variables())
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "'x' # y", "B", "$A"));
     }
 

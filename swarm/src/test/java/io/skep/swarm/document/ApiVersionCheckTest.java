@@ -36,7 +36,8 @@ class ApiVersionCheckTest {
     void reports_unsupported_attributes_unless_they_have_their_default_value() {
         assertThat(ApiVersionCheck.findUnsupported(ApiVersion.parse("1.40"), SCHEMA, SPEC))
                 .containsExactly("add requires Engine API 1.41, but this engine supports only 1.40");
-        assertThat(ApiVersionCheck.findUnsupported(ApiVersion.parse("1.41"), SCHEMA, SPEC)).isEmpty();
+        assertThat(ApiVersionCheck.findUnsupported(ApiVersion.parse("1.41"), SCHEMA, SPEC))
+                .isEmpty();
     }
 
     @Test

@@ -45,19 +45,24 @@ class DocumentTest {
         assertThat(ObjectNames.dockerName(Address.of("service", "web"))).isEqualTo("web");
         assertThat(ObjectNames.dockerName(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
         assertThat(ObjectNames.dockerName(Address.counted("service", "web", 2))).isEqualTo("web-2");
-        assertThat(ObjectNames.displayName(Address.each("node", "worker", "charlie"))).isEqualTo("worker[\"charlie\"]");
-        assertThat(ObjectNames.resolveReference("network", "net[\"a\"]")).isEqualTo(Address.each("network", "net", "a"));
+        assertThat(ObjectNames.displayName(Address.each("node", "worker", "charlie")))
+                .isEqualTo("worker[\"charlie\"]");
+        assertThat(ObjectNames.resolveReference("network", "net[\"a\"]"))
+                .isEqualTo(Address.each("network", "net", "a"));
         assertThat(ObjectNames.resolveReference("network", "network.net")).isEqualTo(Address.of("network", "net"));
     }
 
     @Test
     void determines_ownership_from_the_lineage_label() {
         assertThat(OwnerLabels.unmanagedReason(
-                        EngineJson.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"), Fleet.OWNERSHIP))
+                        EngineJson.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"),
+                        Fleet.OWNERSHIP))
                 .isEmpty();
-        assertThat(OwnerLabels.unmanagedReason(EngineJson.parse("{}"), Fleet.OWNERSHIP)).contains("it was not created by skep");
+        assertThat(OwnerLabels.unmanagedReason(EngineJson.parse("{}"), Fleet.OWNERSHIP))
+                .contains("it was not created by skep");
         assertThat(OwnerLabels.unmanagedReason(
-                        EngineJson.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"), Fleet.OWNERSHIP))
+                        EngineJson.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"),
+                        Fleet.OWNERSHIP))
                 .contains("it belongs to topology \"theirs\" in a different state");
     }
 
@@ -74,7 +79,8 @@ class DocumentTest {
                 new Difference("labels[\"with \\\"quotes\\\"\"]", Values.text("1"), Value.NOTHING, false),
                 new Difference("labels[\"kept\"]", Values.text("1"), Values.text("2"), false),
                 new Difference("replicas", Values.number(1), Value.NOTHING, false));
-        assertThat(Values.textsOf(OwnerLabels.removedLabels(differences), "labels")).containsExactly("a.b", "with \"quotes\"");
+        assertThat(Values.textsOf(OwnerLabels.removedLabels(differences), "labels"))
+                .containsExactly("a.b", "with \"quotes\"");
         assertThat(OwnerLabels.removedLabels(List.of())).isEqualTo(Entries.NONE);
     }
 }

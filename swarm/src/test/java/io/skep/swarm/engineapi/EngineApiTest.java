@@ -18,9 +18,12 @@ class EngineApiTest {
 
     @Test
     void writes_an_http_request_with_the_engine_api_version() throws Exception {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(201, "{\"Id\":\"x\"}"));
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(201, "{\"Id\":\"x\"}"));
         EngineApi engine = new EngineApi("a", connection);
-        assertThat(engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", "späte"))
+        assertThat(engine.post(
+                                ApiPath.to("/networks/create"),
+                                EngineJson.object().put("Name", "späte"))
                         .path("Id")
                         .asString())
                 .isEqualTo("x");
@@ -33,7 +36,11 @@ class EngineApiTest {
 
     @Test
     void negotiates_the_version_once() throws Exception {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}"), ScriptedEngineConnection.json(200, "{}"));
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(200, "{}"),
+                        ScriptedEngineConnection.json(200, "{}"));
         EngineReader engine = new EngineReader("a", connection);
         engine.get(ApiPath.to("/info"));
         engine.get(ApiPath.to("/info"));
@@ -43,7 +50,9 @@ class EngineApiTest {
     @Test
     void takes_the_version_from_the_info_response() throws Exception {
         String info = "HTTP/1.1 200 OK\r\nApi-Version: 1.44\r\nContent-Length: 2\r\n\r\n{}";
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(info, ScriptedEngineConnection.json(200, "{}"), ScriptedEngineConnection.json(200, "{}"));
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        info, ScriptedEngineConnection.json(200, "{}"), ScriptedEngineConnection.json(200, "{}"));
         EngineReader engine = new EngineReader("a", connection);
         engine.info();
         engine.info();
@@ -55,7 +64,9 @@ class EngineApiTest {
 
     @Test
     void rejects_an_old_engine_when_info_is_the_first_request() {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.json(200, "{}").replace("Content-Type", "Api-Version: 1.24\r\nX"));
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.json(200, "{}").replace("Content-Type", "Api-Version: 1.24\r\nX"));
         assertThatThrownBy(() -> new EngineReader("bravo", connection).info())
                 .hasMessageContaining("bravo: the engine supports API 1.24, but skep requires at least 1.40");
     }
@@ -68,8 +79,11 @@ class EngineApiTest {
 
     @Test
     void starts_a_thread_only_for_a_stream_that_can_block() throws Exception {
-        ScriptedEngineConnection blocking = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}"));
-        ScriptedEngineConnection nonBlocking = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}")).nonBlocking();
+        ScriptedEngineConnection blocking = new ScriptedEngineConnection()
+                .withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}"));
+        ScriptedEngineConnection nonBlocking = new ScriptedEngineConnection()
+                .withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{}"))
+                .nonBlocking();
         new EngineReader("a", blocking).get(ApiPath.to("/x"));
         new EngineReader("a", nonBlocking).get(ApiPath.to("/x"));
         assertThat(blocking.writerThreads()).isNotEmpty().doesNotContain(Thread.currentThread());
@@ -78,7 +92,8 @@ class EngineApiTest {
 
     @Test
     void rejects_an_old_engine() {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING.replace("1.41", "1.24"));
+        ScriptedEngineConnection connection =
+                new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING.replace("1.41", "1.24"));
         assertThatThrownBy(() -> new EngineReader("bravo", connection).get(ApiPath.to("/info")))
                 .hasMessageContaining("bravo: the engine supports API 1.24, but skep requires at least 1.40");
     }
@@ -89,7 +104,8 @@ class EngineApiTest {
                 .withResponses(
                         ScriptedEngineConnection.PING,
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5;x=y\r\n{\"a\":\r\nA\r\n[1,2,3,44]\r\n1\r\n}\r\n0\r\nTrailer: x\r\n\r\n");
-        assertThat(EngineJson.write(new EngineReader("a", connection).get(ApiPath.to("/x")))).isEqualTo("{\"a\":[1,2,3,44]}");
+        assertThat(EngineJson.write(new EngineReader("a", connection).get(ApiPath.to("/x"))))
+                .isEqualTo("{\"a\":[1,2,3,44]}");
     }
 
     @ParameterizedTest
@@ -105,7 +121,8 @@ class EngineApiTest {
                 "SSH-2.0-OpenSSH_9.2\r\n\r\n",
             })
     void treats_a_malformed_response_as_retryable(String response) {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, response);
+        ScriptedEngineConnection connection =
+                new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, response);
         assertThatThrownBy(() -> new EngineReader("bravo", connection).get(ApiPath.to("/info")))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
@@ -115,15 +132,20 @@ class EngineApiTest {
 
     @Test
     void rejects_oversized_headers() {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses("HTTP/1.1 200 OK\r\nX: " + "y".repeat(70_000));
+        ScriptedEngineConnection connection =
+                new ScriptedEngineConnection().withResponses("HTTP/1.1 200 OK\r\nX: " + "y".repeat(70_000));
         assertThatThrownBy(() -> new EngineReader("a", connection).get(ApiPath.to("/info")))
                 .hasMessageContaining("longer than 65536");
     }
 
     @Test
     void an_error_names_the_host_and_quotes_the_engine() {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(400, "{\"message\":\"invalid mount config\"}"));
-        assertThatThrownBy(() -> new EngineApi("bravo", connection).post(ApiPath.to("/services/create"), EngineJson.object()))
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(400, "{\"message\":\"invalid mount config\"}"));
+        assertThatThrownBy(() ->
+                        new EngineApi("bravo", connection).post(ApiPath.to("/services/create"), EngineJson.object()))
                 .isInstanceOfSatisfying(EngineError.class, error -> {
                     assertThat(error.status()).isEqualTo(400);
                     assertThat(error.retryable()).isFalse();
@@ -162,9 +184,12 @@ class EngineApiTest {
         ScriptedEngineConnection connection = new ScriptedEngineConnection()
                 .withResponses(
                         ScriptedEngineConnection.PING,
-                        ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Unknown\":[1],\"Role\":\"worker\"}}"),
-                        ScriptedEngineConnection.json(500, "{\"message\":\"rpc error: code = Unknown desc = update out of sequence\"}"),
-                        ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":9},\"Spec\":{\"Unknown\":[2],\"Role\":\"worker\"}}"),
+                        ScriptedEngineConnection.json(
+                                200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Unknown\":[1],\"Role\":\"worker\"}}"),
+                        ScriptedEngineConnection.json(
+                                500, "{\"message\":\"rpc error: code = Unknown desc = update out of sequence\"}"),
+                        ScriptedEngineConnection.json(
+                                200, "{\"Version\":{\"Index\":9},\"Spec\":{\"Unknown\":[2],\"Role\":\"worker\"}}"),
                         ScriptedEngineConnection.json(200, ""));
         boolean written = new EngineApi("a", connection)
                 .updateSpec(
@@ -179,7 +204,9 @@ class EngineApiTest {
     @Test
     void a_patch_that_changes_nothing_sends_nothing() throws Exception {
         ScriptedEngineConnection connection = new ScriptedEngineConnection()
-                .withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Replicas\":3}}"));
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Replicas\":3}}"));
         boolean written = new EngineApi("a", connection)
                 .updateSpec(ApiPath.to("/x"), ApiPath.to("/x/update"), spec -> spec.put("Replicas", 3L));
         assertThat(written).isFalse();
@@ -204,7 +231,9 @@ class EngineApiTest {
 
     @Test
     void times_out_when_the_engine_never_responds() {
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING).withHangingResponse();
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(ScriptedEngineConnection.PING)
+                .withHangingResponse();
         EngineReader engine = new EngineReader("bravo", connection);
         assertThatThrownBy(() -> engine.follow(ApiPath.to("/events"), Duration.ofMillis(50), _ -> true))
                 .hasMessageContaining("bravo: the engine did not respond to GET /v1.41/events within");
@@ -222,7 +251,8 @@ class EngineApiTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EngineJson.parse("SWMTKN-1-secret"))
                 .withMessage("not a JSON document");
-        ScriptedEngineConnection connection = new ScriptedEngineConnection().withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "SWMTKN-1-secret"));
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(ScriptedEngineConnection.PING, ScriptedEngineConnection.json(200, "SWMTKN-1-secret"));
         assertThatThrownBy(() -> new EngineReader("a", connection).get(ApiPath.to("/swarm")))
                 .hasMessage("a: the engine's response to GET /v1.41/swarm is not JSON");
     }

@@ -37,7 +37,8 @@ class LocalEngineTest {
         engine.delete(ApiPath.to("/networks", NAME));
         Instant before = Instant.now().minusSeconds(1);
 
-        String id = engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", NAME))
+        String id = engine.post(
+                        ApiPath.to("/networks/create"), EngineJson.object().put("Name", NAME))
                 .path("Id")
                 .asString();
         assertThat(engine.getObject(ApiPath.to("/networks", id)).path("Name").asString())

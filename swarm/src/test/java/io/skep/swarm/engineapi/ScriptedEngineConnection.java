@@ -64,7 +64,9 @@ final class ScriptedEngineConnection implements Connection {
     }
 
     List<String> requests() {
-        return requests.stream().map(request -> request.toString(StandardCharsets.UTF_8)).toList();
+        return requests.stream()
+                .map(request -> request.toString(StandardCharsets.UTF_8))
+                .toList();
     }
 
     static String json(int status, String body) {

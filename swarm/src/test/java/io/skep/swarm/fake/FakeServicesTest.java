@@ -15,7 +15,8 @@ class FakeServicesTest {
         assertThat(normalizedMount("{\"Type\":\"bind\",\"Target\":\"/a\",\"Consistency\":\"cached\",\"BindOptions\":"
                         + "{\"CreateMountpoint\":true,\"ReadOnlyNonRecursive\":true,\"ReadOnlyForceRecursive\":true}}"))
                 .isEqualTo("{\"Type\":\"bind\",\"Target\":\"/a\"}");
-        assertThat(normalizedMount("{\"Type\":\"bind\",\"BindOptions\":{\"NonRecursive\":true,\"CreateMountpoint\":true}}"))
+        assertThat(normalizedMount(
+                        "{\"Type\":\"bind\",\"BindOptions\":{\"NonRecursive\":true,\"CreateMountpoint\":true}}"))
                 .isEqualTo("{\"Type\":\"bind\",\"BindOptions\":{\"Propagation\":\"rprivate\",\"NonRecursive\":true}}");
         assertThat(normalizedMount("{\"Type\":\"volume\",\"VolumeOptions\":{\"Subpath\":\"a\"}}"))
                 .isEqualTo("{\"Type\":\"volume\",\"VolumeOptions\":{\"Subpath\":\"a\"}}");
@@ -33,14 +34,15 @@ class FakeServicesTest {
     }
 
     private static String normalizedMount(String mount) {
-        return EngineJson.write(
-                FakeServices.normalize(spec("{\"Mounts\":[" + mount + "]}")).at("/TaskTemplate/ContainerSpec/Mounts/0"));
+        return EngineJson.write(FakeServices.normalize(spec("{\"Mounts\":[" + mount + "]}"))
+                .at("/TaskTemplate/ContainerSpec/Mounts/0"));
     }
 
     /** Returns the validation error message, or an empty string if the spec is valid. */
     private static String validationError(String container) {
         Optional<FakeResponse> response = FakeServices.validate(spec(container));
-        return response.map(error -> EngineJson.parse(error.body()).path("message").asString(""))
+        return response.map(
+                        error -> EngineJson.parse(error.body()).path("message").asString(""))
                 .orElse("");
     }
 

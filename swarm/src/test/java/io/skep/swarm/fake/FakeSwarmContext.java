@@ -83,7 +83,8 @@ public class FakeSwarmContext implements ApplyContext {
     }
 
     /** Refreshes a resource as the planner would, and stores the observed state. */
-    public Observed connectReadOnly(ResourceType type, Address address, Optional<Entries> storedSpec) throws InterruptedException {
+    public Observed connectReadOnly(ResourceType type, Address address, Optional<Entries> storedSpec)
+            throws InterruptedException {
         Observed result = type.read(this, new RefreshTarget(address, storedSpec, storedSpec, outputs(address)));
         observed.put(address, result);
         if (result instanceof Observed.Present present) {
@@ -94,7 +95,8 @@ public class FakeSwarmContext implements ApplyContext {
 
     /** Imports an existing resource and stores its outputs. */
     public Observed adopt(ResourceType type, Address address, Entries desired, String id) throws InterruptedException {
-        Observed result = type.readForImport(this, new RefreshTarget(address, Optional.of(desired), Optional.empty(), Entries.NONE), id)
+        Observed result = type.readForImport(
+                        this, new RefreshTarget(address, Optional.of(desired), Optional.empty(), Entries.NONE), id)
                 .orElseThrow();
         if (result instanceof Observed.Present present) {
             outputs.put(address, present.outputs());

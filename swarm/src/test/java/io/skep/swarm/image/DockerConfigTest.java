@@ -25,7 +25,8 @@ class DockerConfigTest {
 
     @Test
     void finds_credentials_stored_by_docker_login() throws Exception {
-        RegistryCredentials credentials = credentialsFrom("{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
+        RegistryCredentials credentials = credentialsFrom(
+                        "{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
                 .orElseThrow();
 
         assertThat(credentials.user()).isEqualTo("ann");
@@ -35,7 +36,8 @@ class DockerConfigTest {
 
     @Test
     void finds_credentials_stored_under_a_full_url() throws Exception {
-        assertThat(credentialsFrom("{\"auths\":{\"https://%s/v1/\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:x"))))
+        assertThat(credentialsFrom(
+                        "{\"auths\":{\"https://%s/v1/\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:x"))))
                 .isPresent();
     }
 
@@ -56,7 +58,8 @@ class DockerConfigTest {
 
     @Test
     void reads_an_identity_token() throws Exception {
-        RegistryCredentials credentials = credentialsFrom("{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
+        RegistryCredentials credentials = credentialsFrom(
+                        "{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
                 .orElseThrow();
 
         assertThat(credentials.revealToken()).contains("tok");
@@ -81,9 +84,10 @@ class DockerConfigTest {
 
     @Test
     void prefers_the_per_server_helper_over_the_default_store() throws Exception {
-        String helper =
-                installHelper("read server; echo \"{\\\"Username\\\":\\\"for $server\\\",\\\"Secret\\\":\\\"s3cret\\\"}\"");
-        RegistryCredentials credentials = credentialsFrom("{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
+        String helper = installHelper(
+                "read server; echo \"{\\\"Username\\\":\\\"for $server\\\",\\\"Secret\\\":\\\"s3cret\\\"}\"");
+        RegistryCredentials credentials = credentialsFrom(
+                        "{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
                 .orElseThrow();
 
         assertThat(credentials.user()).isEqualTo("for " + SHOP);
@@ -99,7 +103,8 @@ class DockerConfigTest {
                 .contains("tok");
 
         String nothing = installHelper("cat >/dev/null; echo 'credentials not found in native keychain'; exit 1");
-        assertThat(credentialsFrom("{\"credsStore\":\"%s\"}".formatted(nothing))).isEmpty();
+        assertThat(credentialsFrom("{\"credsStore\":\"%s\"}".formatted(nothing)))
+                .isEmpty();
     }
 
     @Test
@@ -129,7 +134,8 @@ class DockerConfigTest {
         assertThat(RegistryCredentials.of("ann", "s3cret")).hasToString("(login)");
     }
 
-    private Optional<RegistryCredentials> credentialsFrom(String config) throws IOException, RemoteException, InterruptedException {
+    private Optional<RegistryCredentials> credentialsFrom(String config)
+            throws IOException, RemoteException, InterruptedException {
         Files.writeString(directory.resolve("config.json"), config);
         return new DockerConfig(Optional.of(directory), List.of(directory)).find(SHOP);
     }

@@ -87,6 +87,7 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
             }
             Thread.sleep(200);
         }
-        throw new IOException("the engine on " + host.name() + " did not start: " + host.sh("journalctl -u docker --no-pager | tail -20").stdout());
+        throw new IOException("the engine on " + host.name() + " did not start: "
+                + host.sh("journalctl -u docker --no-pager | tail -20").stdout());
     }
 }

@@ -76,7 +76,8 @@ class SwarmLabTest {
     void forms_a_swarm_from_three_hosts() throws Exception {
         assertThat(context.connectReadOnly(swarm, SWARM, Optional.empty())).isEqualTo(new Observed.Absent());
         assertThat(context.connectReadOnly(node, A, Optional.empty())).isEqualTo(new Observed.Absent());
-        FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager")).withDesired(B, spec("worker"));
+        FakePlanContext plan =
+                new FakePlanContext().withDesired(A, spec("manager")).withDesired(B, spec("worker"));
 
         context.run(swarm.planSteps(new Change.Create(SWARM, swarmSpec, false), plan));
         for (Address address : List.of(A, B, C)) {
@@ -108,7 +109,8 @@ class SwarmLabTest {
                 .containsEntry("size", "huge")
                 .containsEntry("theirs", "1");
 
-        context.run(node.planSteps(new Change.Update(B, drifted.values(), desiredSpec(B), List.of()), new FakePlanContext()));
+        context.run(node.planSteps(
+                new Change.Update(B, drifted.values(), desiredSpec(B), List.of()), new FakePlanContext()));
         Observed.Present reverted = (Observed.Present) context.connectReadOnly(node, B, Optional.of(desiredSpec(B)));
         assertThat(Values.textMapOf(reverted.values(), "labels"))
                 .containsEntry("size", "medium")
@@ -167,7 +169,8 @@ class SwarmLabTest {
         int before = context.lines().size();
         update(serviceSpec("busybox:2", 3));
 
-        List<String> progressLines = context.lines().subList(before, context.lines().size());
+        List<String> progressLines =
+                context.lines().subList(before, context.lines().size());
         for (int slot = 1; slot <= 3; slot++) {
             String task = "web." + slot + " on ";
             assertThat(progressLines).anyMatch(line -> line.startsWith(task) && line.endsWith("running"));
@@ -181,7 +184,8 @@ class SwarmLabTest {
     void a_bad_image_fails_with_the_task_error() {
         Address bad = Address.of("service", "bad");
         Entries spec = serviceSpec("nothere:9", 2);
-        assertThatThrownBy(() -> context.run(service.planSteps(new Change.Create(bad, spec, false), new FakePlanContext())))
+        assertThatThrownBy(() ->
+                        context.run(service.planSteps(new Change.Create(bad, spec, false), new FakePlanContext())))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("No such image: nothere:9")
                 .hasMessageContaining("skep-swarm-test-")
@@ -193,7 +197,8 @@ class SwarmLabTest {
     void reports_a_service_with_no_suitable_node() {
         Address nowhere = Address.of("service", "nowhere");
         Entries spec = serviceSpec("busybox:1", 1).with("constraints", Values.texts(List.of("node.labels.size==tiny")));
-        assertThatThrownBy(() -> context.run(service.planSteps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
+        assertThatThrownBy(() ->
+                        context.run(service.planSteps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
                 .hasMessageContaining("no suitable node (scheduling constraints not satisfied on 3 nodes)");
     }
 
@@ -246,8 +251,8 @@ class SwarmLabTest {
     @Order(13)
     void the_only_manager_is_not_demoted() {
         FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
-        assertThatThrownBy(() ->
-                        context.run(node.planSteps(new Change.Update(A, desiredSpec(A), spec("worker"), List.of()), plan)))
+        assertThatThrownBy(() -> context.run(
+                        node.planSteps(new Change.Update(A, desiredSpec(A), spec("worker"), List.of()), plan)))
                 .hasMessageContaining("Cannot demote a: it is the only manager");
     }
 
@@ -270,7 +275,8 @@ class SwarmLabTest {
     @Order(15)
     void destroys_the_swarm_and_forces_the_last_manager_to_leave() throws Exception {
         for (Address address : List.of(B, A)) {
-            context.run(node.planSteps(new Change.Delete(address, desiredSpec(address), "destroy"), new FakePlanContext()));
+            context.run(
+                    node.planSteps(new Change.Delete(address, desiredSpec(address), "destroy"), new FakePlanContext()));
         }
         for (String name : List.of("a", "b")) {
             assertThat(hosts.get(name)
@@ -279,11 +285,13 @@ class SwarmLabTest {
                             .strip())
                     .isEqualTo("inactive");
         }
-        assertThat(context.connectReadOnly(swarm, SWARM, Optional.of(swarmSpec))).isEqualTo(new Observed.Absent());
+        assertThat(context.connectReadOnly(swarm, SWARM, Optional.of(swarmSpec)))
+                .isEqualTo(new Observed.Absent());
     }
 
     private void changeRole(FakePlanContext plan, Address address, String role) throws Exception {
-        Observed.Present before = (Observed.Present) context.connectReadOnly(node, address, Optional.of(desiredSpec(address)));
+        Observed.Present before =
+                (Observed.Present) context.connectReadOnly(node, address, Optional.of(desiredSpec(address)));
         Entries after = desiredSpec(address).with("role", Values.text(role));
         context.run(node.planSteps(new Change.Update(address, before.values(), after, List.of()), plan));
     }

@@ -41,7 +41,8 @@ class LegacyArgumentsTest {
         assertThat(arguments.port()).isEqualTo(4000);
         assertThat(arguments.tls()).isFalse();
         assertThat(arguments.discovery()).isEqualTo("consul://10.0.0.9:8500");
-        assertThat(arguments.unsupportedFlags()).containsExactly("--debug", "--log-level info", "-H tcp://0.0.0.0:4001");
+        assertThat(arguments.unsupportedFlags())
+                .containsExactly("--debug", "--log-level info", "-H tcp://0.0.0.0:4001");
     }
 
     @Test

@@ -96,7 +96,8 @@ class LegacyLifecycleTest {
             fresh.context.run(create(spec));
             fresh.context.run(create(spec));
 
-            assertThat(new ResourceUpdateFixture(fresh.context, type, A, spec).differences(spec)).isEmpty();
+            assertThat(new ResourceUpdateFixture(fresh.context, type, A, spec).differences(spec))
+                    .isEmpty();
             assertThat(fresh.engine("a").writes().stream().filter("POST /containers/create"::equals))
                     .hasSize(LegacyRole.of(spec).size());
             assertThat(type.listOwned(fresh.context))
@@ -156,7 +157,8 @@ class LegacyLifecycleTest {
         assertDriftRepaired(
                 plan,
                 () -> containers.updateExternally(
-                        "swarm-agent-master", container -> ((ObjectNode) container.path("State")).put("Running", false)),
+                        "swarm-agent-master",
+                        container -> ((ObjectNode) container.path("State")).put("Running", false)),
                 "running");
         assertDriftRepaired(
                 plan,
@@ -177,7 +179,8 @@ class LegacyLifecycleTest {
         assertDriftRepaired(
                 plan,
                 () -> containers.updateExternally(
-                        "swarm-agent", container -> ((ObjectNode) container.path("Config")).put("Image", "swarm:latest")),
+                        "swarm-agent",
+                        container -> ((ObjectNode) container.path("Config")).put("Image", "swarm:latest")),
                 "unlike");
     }
 
@@ -192,7 +195,8 @@ class LegacyLifecycleTest {
     void starts_an_existing_stopped_container() throws Exception {
         RunLegacyContainer step = new RunLegacyContainer(A, AGENT, "agent");
         step.run(fleet.context);
-        containers.updateExternally("swarm-agent", container -> ((ObjectNode) container.path("State")).put("Running", false));
+        containers.updateExternally(
+                "swarm-agent", container -> ((ObjectNode) container.path("State")).put("Running", false));
 
         fleet.context.run(List.of(step));
 
@@ -208,7 +212,8 @@ class LegacyLifecycleTest {
         containers.setCrashOnStart(true);
 
         assertThatThrownBy(() -> fleet.context.run(create(AGENT)))
-                .hasMessage("a: swarm-agent stopped right after starting (exit code 1). On that host, run: docker logs swarm-agent");
+                .hasMessage(
+                        "a: swarm-agent stopped right after starting (exit code 1). On that host, run: docker logs swarm-agent");
     }
 
     @Test
@@ -234,7 +239,8 @@ class LegacyLifecycleTest {
                         Observed.Foreign.class,
                         foreign -> assertThat(foreign.reason())
                                 .contains(
-                                        "container swarm-agent-master already exists on a: it was not created by skep. Adopt it with" + " `skep adopt` or import { to = legacy_swarm.a, id = \"swarm-agent-master\" }"));
+                                        "container swarm-agent-master already exists on a: it was not created by skep. Adopt it with"
+                                                + " `skep adopt` or import { to = legacy_swarm.a, id = \"swarm-agent-master\" }"));
         assertThatThrownBy(() -> fleet.context.run(create(MANAGER)))
                 .hasMessageContaining("a: container swarm-agent-master already exists: it was not created by skep");
         fleet.context.run(delete(MANAGER));
@@ -288,7 +294,8 @@ class LegacyLifecycleTest {
         assertThat(containers.all())
                 .singleElement()
                 .satisfies(container -> assertThat(container.path("Name")).hasToString("\"/web\""));
-        assertThat(fleet.context.connectReadOnly(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Observed.Absent.class);
+        assertThat(fleet.context.connectReadOnly(type, A, java.util.Optional.of(MANAGER)))
+                .isInstanceOf(Observed.Absent.class);
         assertThat(fleet.engine("a").requests())
                 .anyMatch(request -> request.contains("DELETE") && request.contains("?force=true&v=true"));
     }
@@ -298,9 +305,11 @@ class LegacyLifecycleTest {
         applyCreate(MANAGER);
         fleet.engine("a").silence();
 
-        assertThat(fleet.context.connectReadOnly(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Observed.Unreachable.class);
+        assertThat(fleet.context.connectReadOnly(type, A, java.util.Optional.of(MANAGER)))
+                .isInstanceOf(Observed.Unreachable.class);
         fleet.context.deleteHost("a");
-        assertThat(fleet.context.connectReadOnly(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Observed.Absent.class);
+        assertThat(fleet.context.connectReadOnly(type, A, java.util.Optional.of(MANAGER)))
+                .isInstanceOf(Observed.Absent.class);
     }
 
     private ResourceUpdateFixture applyCreate(Entries spec) throws Exception {

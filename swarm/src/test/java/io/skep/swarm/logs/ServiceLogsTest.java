@@ -109,7 +109,8 @@ class ServiceLogsTest {
         read(true, "all", Optional.empty());
 
         assertThat(lines).containsExactly("web.1@a one", "web.2@b two", "web.1@a three", "web.2@b four");
-        assertThat(notices.getFirst()).contains("the log stream was interrupted", "Reconnecting through any reachable manager");
+        assertThat(notices.getFirst())
+                .contains("the log stream was interrupted", "Reconnecting through any reachable manager");
         assertThat(notices.getLast()).isEqualTo("service web was removed");
     }
 
@@ -147,7 +148,11 @@ class ServiceLogsTest {
 
     private void read(boolean follow, String tail, Optional<Instant> since)
             throws RemoteException, InterruptedException {
-        new ServiceLogs(fleet.context, new ScriptedPace(), new ServiceLogs.Request("web", follow, tail, since), new RecordingListener())
+        new ServiceLogs(
+                        fleet.context,
+                        new ScriptedPace(),
+                        new ServiceLogs.Request("web", follow, tail, since),
+                        new RecordingListener())
                 .stream();
     }
 
@@ -160,8 +165,9 @@ class ServiceLogsTest {
     }
 
     private static ObjectNode spec(boolean terminal) {
-        return (ObjectNode) EngineJson.parse("{\"Name\":\"web\",\"Labels\":{},\"Mode\":{\"Replicated\":{\"Replicas\":2}},"
-                + "\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"web:1\",\"TTY\":" + terminal + "}}}");
+        return (ObjectNode)
+                EngineJson.parse("{\"Name\":\"web\",\"Labels\":{},\"Mode\":{\"Replicated\":{\"Replicas\":2}},"
+                        + "\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"web:1\",\"TTY\":" + terminal + "}}}");
     }
 
     private final class RecordingListener implements ServiceLogs.Listener {

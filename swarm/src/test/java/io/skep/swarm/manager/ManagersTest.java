@@ -60,8 +60,9 @@ class ManagersTest {
 
         Observed observed = Managers.read(
                 context,
-                manager ->
-                        manager.host().equals("a") ? new Observed.Absent() : new Observed.Present(Entries.NONE, Entries.NONE));
+                manager -> manager.host().equals("a")
+                        ? new Observed.Absent()
+                        : new Observed.Present(Entries.NONE, Entries.NONE));
 
         assertThat(observed).isInstanceOf(Observed.Present.class);
     }

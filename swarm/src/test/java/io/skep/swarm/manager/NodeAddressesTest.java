@@ -89,11 +89,12 @@ class NodeAddressesTest {
     @Test
     void a_joining_node_uses_the_addresses_in_its_spec() throws Exception {
         Fleet fleet = new Fleet("a", "b");
-        fleet.engine("b").answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
+        fleet.engine("b")
+                .answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
         Entries spec = Fleet.spec("worker").overlaidWith(Values.textEntries(Map.of("data_path_addr", "eth1")));
         fleet.formSwarm("a=manager");
-        fleet.context.run(fleet.node.planSteps(
-                new Change.Create(Fleet.node("b"), spec, false), Fleet.planKeepingSwarm()));
+        fleet.context.run(
+                fleet.node.planSteps(new Change.Create(Fleet.node("b"), spec, false), Fleet.planKeepingSwarm()));
         assertThat(fleet.engine("b").requests()).anyMatch(request -> request.contains("\"DataPathAddr\":\"10.9.0.4\""));
         assertThat(fleet.context.connectReadOnly(fleet.node, Fleet.node("b"), Optional.of(spec)))
                 .isInstanceOfSatisfying(
@@ -103,7 +104,8 @@ class NodeAddressesTest {
 
     private static tools.jackson.databind.JsonNode document(Entries nodeSpec) throws Exception {
         Fleet fleet = new Fleet("a");
-        fleet.engine("a").answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
+        fleet.engine("a")
+                .answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
         return NodeAddresses.of(fleet.context, A, nodeSpec).document();
     }
 }

@@ -90,7 +90,8 @@ class ConfigNetworkTest {
         engine("b")
                 .post(
                         ApiPath.to("/networks/create"),
-                        ConfigNetworks.createRequest(LAN, SPEC.with("subnet", Values.text("10.1.0.0/24")), Fleet.OWNERSHIP));
+                        ConfigNetworks.createRequest(
+                                LAN, SPEC.with("subnet", Values.text("10.1.0.0/24")), Fleet.OWNERSHIP));
         assertThat(observedHosts()).isEqualTo(Values.texts(List.of("a")));
 
         run(new Change.Update(LAN, SPEC.with("hosts", Values.texts(List.of("a"))), SPEC, List.of()));
@@ -103,7 +104,8 @@ class ConfigNetworkTest {
         Entries moved = SPEC.with("hosts", Values.texts(List.of("b", "c")));
         Change update = new Change.Update(LAN, SPEC, moved, List.of());
 
-        FakePlanContext destroyingHost = new FakePlanContext().withChange(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
+        FakePlanContext destroyingHost =
+                new FakePlanContext().withChange(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
         assertThat(type.planSteps(update, destroyingHost)).noneMatch(RemoveConfigNetwork.class::isInstance);
         List<Step> steps = type.planSteps(update, new FakePlanContext());
         assertThat(steps)
@@ -128,7 +130,8 @@ class ConfigNetworkTest {
                         ApiPath.to("/networks/create"),
                         EngineJson.object().put("Name", "lan").put("ConfigOnly", true));
 
-        assertThat(refresh()).isEqualTo(new Observed.Foreign("network lan exists on b, but it was not created by skep"));
+        assertThat(refresh())
+                .isEqualTo(new Observed.Foreign("network lan exists on b, but it was not created by skep"));
         assertThatThrownBy(() -> run(new Change.Create(LAN, SPEC, false)))
                 .hasMessageContaining("b: network lan already exists, but it was not created by skep");
         fleet.context.run(List.of(new RemoveConfigNetwork(LAN, "host.b", "lan")));
@@ -144,7 +147,8 @@ class ConfigNetworkTest {
         List<Step> create = networks.planSteps(new Change.Create(NET, CONFIG_FROM_SPEC, false), new FakePlanContext());
         fleet.context.run(create);
 
-        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC))).isInstanceOf(Observed.Present.class);
+        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC)))
+                .isInstanceOf(Observed.Present.class);
         fleet.context.run(create);
         assertThat(fleet.swarmOf("a").objects("networks")).hasSize(1);
         fleet.context.run(networks.planSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
@@ -153,12 +157,16 @@ class ConfigNetworkTest {
 
     @Test
     void an_unlabeled_network_is_managed_only_if_its_creation_was_started() throws Exception {
-        engine("a").post(ApiPath.to("/networks/create"), NetworkDocument.createRequest(NET, CONFIG_FROM_SPEC, Fleet.OWNERSHIP));
+        engine("a")
+                .post(
+                        ApiPath.to("/networks/create"),
+                        NetworkDocument.createRequest(NET, CONFIG_FROM_SPEC, Fleet.OWNERSHIP));
 
         assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC)))
                 .isEqualTo(new Observed.Foreign("network front exists, but it was not created by skep"));
         fleet.context.addOutputs(NET, Entries.NONE);
-        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC))).isInstanceOf(Observed.Present.class);
+        assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC)))
+                .isInstanceOf(Observed.Present.class);
         fleet.context.run(networks.planSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }

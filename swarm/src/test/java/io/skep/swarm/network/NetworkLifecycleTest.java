@@ -41,7 +41,8 @@ class NetworkLifecycleTest {
 
     @Test
     void builds_the_create_request() {
-        assertThat(EngineJson.write(NetworkDocument.createRequest(NET, SPEC, Fleet.OWNERSHIP))).isEqualTo("""
+        assertThat(EngineJson.write(NetworkDocument.createRequest(NET, SPEC, Fleet.OWNERSHIP)))
+                .isEqualTo("""
                         {"Name":"showcase","CheckDuplicate":true,"Driver":"overlay","Attachable":true,\
                         "IPAM":{"Driver":"default","Config":[{"Subnet":"10.7.0.0/24","Gateway":"10.7.0.1"}]},\
                         "Options":{"com.docker.network.driver.mtu":"1400","encrypted":""},\
@@ -69,7 +70,8 @@ class NetworkLifecycleTest {
                 {"Name":"other","Driver":"overlay","IPAM":{"Config":[{"Subnet":"10.7.0.0/16"}]}}
                 """));
 
-        assertThatThrownBy(() -> fleet.context.run(create())).hasMessageContaining("did not allocate addresses for network showcase");
+        assertThatThrownBy(() -> fleet.context.run(create()))
+                .hasMessageContaining("did not allocate addresses for network showcase");
 
         assertThat(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Absent.class);
     }
@@ -99,13 +101,17 @@ class NetworkLifecycleTest {
     void imports_and_then_removes_a_manually_created_network() throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
         new EngineApi("a", fleet.engine("a"))
-                .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
+                .post(
+                        ApiPath.to("/networks/create"),
+                        EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
         int writes = fleet.engine("a").writes().size();
 
         assertThat(fleet.context.adopt(type, NET, SPEC, "other")).isInstanceOf(Observed.Foreign.class);
         Observed found = fleet.context.adopt(type, NET, SPEC, "showcase");
 
-        assertThat(found).isInstanceOf(Observed.Present.class).isEqualTo(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC)));
+        assertThat(found)
+                .isInstanceOf(Observed.Present.class)
+                .isEqualTo(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC)));
         assertThat(fleet.engine("a").writes()).hasSize(writes);
         fleet.context.run(type.planSteps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Absent.class);
@@ -128,7 +134,8 @@ class NetworkLifecycleTest {
     void a_network_can_be_moved_only_if_its_name_is_unchanged() {
         assertThat(type.moveRestriction(Address.counted("network", "n", 0), Address.each("network", "n", "0"), SPEC))
                 .isEmpty();
-        assertThat(type.moveRestriction(NET, Address.of("network", "other"), SPEC).orElseThrow())
+        assertThat(type.moveRestriction(NET, Address.of("network", "other"), SPEC)
+                        .orElseThrow())
                 .contains("its name in the swarm is showcase");
     }
 
@@ -136,7 +143,9 @@ class NetworkLifecycleTest {
     void neither_adopts_nor_removes_an_unmanaged_network() throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
         new EngineApi("a", fleet.engine("a"))
-                .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
+                .post(
+                        ApiPath.to("/networks/create"),
+                        EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
 
         assertThat(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.context.run(create()))

@@ -61,7 +61,8 @@ class NetworkOptionsTest {
 
     @Test
     void normalizes_the_mtu_option_to_the_mtu_attribute() throws Exception {
-        Entries option = OVERLAY.with("options", Values.textEntries(Map.of(NetworkValidator.MTU_OPTION, "1400", "x", "y")));
+        Entries option =
+                OVERLAY.with("options", Values.textEntries(Map.of(NetworkValidator.MTU_OPTION, "1400", "x", "y")));
         Entries normalized = NetworkDocument.normalize(option);
 
         assertThat(normalized.get("mtu")).isEqualTo(Values.number(1400));

@@ -71,7 +71,8 @@ class NetworkReplacementTest {
         Fleet fleet = fleetWithReplacedNetwork();
         createService(fleet, List.of(id(fleet, DEPOSED)), false);
 
-        assertThatThrownBy(() -> fleet.context.run(removalSteps(ATTACHABLE))).hasMessageContaining("is in use by service web");
+        assertThatThrownBy(() -> fleet.context.run(removalSteps(ATTACHABLE)))
+                .hasMessageContaining("is in use by service web");
         assertThat(attachedNetworkIds(fleet)).containsExactly(id(fleet, DEPOSED));
         assertThat(networkNames(fleet)).hasSize(2);
     }
@@ -81,8 +82,8 @@ class NetworkReplacementTest {
         Fleet fleet = fleetWithReplacedNetwork();
         createService(fleet, List.of(id(fleet, NET)), true);
         fleet.swarmOf("a").byHand("services", "web", service -> setUpdateState(service, "updating"));
-        fleet.context.onPause(
-                () -> fleet.swarmOf("a").byHand("services", "web", service -> setUpdateState(service, "rollback_completed")));
+        fleet.context.onPause(() ->
+                fleet.swarmOf("a").byHand("services", "web", service -> setUpdateState(service, "rollback_completed")));
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new LeaveDeposedNetwork(NET))))
                 .hasMessageContaining(
@@ -107,13 +108,17 @@ class NetworkReplacementTest {
         Entries before = spec().with("subnet", Values.text("10.7.0.0/24"));
         Change.Delete delete = new Change.Delete(NET, before, "it is being replaced");
 
-        FakePlanContext destroyFirst = new FakePlanContext().withChange(new Change.Replace(NET, before, ATTACHABLE, List.of()));
+        FakePlanContext destroyFirst =
+                new FakePlanContext().withChange(new Change.Replace(NET, before, ATTACHABLE, List.of()));
         assertThat(type.planSteps(delete, destroyFirst)).containsExactly(new RemoveNetwork(NET));
         FakePlanContext deposedOnly = new FakePlanContext().withDesired(NET, ATTACHABLE);
-        assertThat(type.planSteps(delete, deposedOnly)).containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
+        assertThat(type.planSteps(delete, deposedOnly))
+                .containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
         FakePlanContext deposedAndReplaced = new FakePlanContext()
-                .withChange(new Change.Replace(NET, before.with("subnet", Values.text("10.8.0.0/24")), ATTACHABLE, List.of()));
-        assertThat(type.planSteps(delete, deposedAndReplaced)).containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
+                .withChange(new Change.Replace(
+                        NET, before.with("subnet", Values.text("10.8.0.0/24")), ATTACHABLE, List.of()));
+        assertThat(type.planSteps(delete, deposedAndReplaced))
+                .containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
     }
 
     /** Returns a swarm with a deposed network and its replacement. */
@@ -130,7 +135,8 @@ class NetworkReplacementTest {
     }
 
     private List<Step> removalSteps(Entries before) {
-        return type.planSteps(new Change.Delete(NET, before, "it was replaced"), new FakePlanContext().withDesired(NET, ATTACHABLE));
+        return type.planSteps(
+                new Change.Delete(NET, before, "it was replaced"), new FakePlanContext().withDesired(NET, ATTACHABLE));
     }
 
     private static void setUpdateState(ObjectNode service, String state) {

@@ -123,7 +123,8 @@ class NetworkValidatorTest {
                 .with("labels", Entries.NONE)
                 .with("pool", new Items(List.of()));
         assertThat(validate(configFromSpec)).isEmpty();
-        assertThat(validate(configFromSpec.with("subnet", Values.text("10.7.0.0/24"))
+        assertThat(validate(configFromSpec
+                        .with("subnet", Values.text("10.7.0.0/24"))
                         .with("labels", Values.textEntries(Map.of("a", "b")))
                         .with("driver", Values.text("overlay"))))
                 .containsExactly(

@@ -65,7 +65,10 @@ class LocalStatesTest {
 
         assertThat(b.differences(UNLOCKED)).isEmpty();
         assertThat(fleet.engine("b").writes()).containsOnlyOnce("POST /swarm/unlock");
-        assertThat(steps + fleet.context.lines().toString() + fleet.context.outputs("node") + fleet.context.outputs("swarm"))
+        assertThat(steps
+                        + fleet.context.lines().toString()
+                        + fleet.context.outputs("node")
+                        + fleet.context.outputs("swarm"))
                 .doesNotContain("SWMKEY");
     }
 
@@ -76,7 +79,8 @@ class LocalStatesTest {
         Entries rotated = Entries.NONE
                 .with("autolock", Values.bool(true))
                 .with("rotate", Values.textEntries(Map.of("unlock_key", "2")));
-        new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("autolock", Values.bool(true)))
+        new ResourceUpdateFixture(
+                        fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE.with("autolock", Values.bool(true)))
                 .apply(rotated);
         ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, UNLOCKED);
 
@@ -97,7 +101,8 @@ class LocalStatesTest {
         List.of("a", "b", "c").forEach(name -> fleet.engine(name).restart());
         assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.of(UNLOCKED)))
                 .isInstanceOfSatisfying(
-                        Observed.Unreachable.class, observed -> assertThat(observed.reason()).contains("run `skep swarm unlock`"));
+                        Observed.Unreachable.class,
+                        observed -> assertThat(observed.reason()).contains("run `skep swarm unlock`"));
     }
 
     @Test
@@ -106,14 +111,16 @@ class LocalStatesTest {
         fleet.engine("b").restart();
         assertThat(fleet.readNode(B, "manager"))
                 .isInstanceOfSatisfying(
-                        Observed.Unreachable.class, observed -> assertThat(observed.reason()).contains("Set autolock = true"));
+                        Observed.Unreachable.class,
+                        observed -> assertThat(observed.reason()).contains("Set autolock = true"));
     }
 
     @Test
     void a_locked_manager_can_be_destroyed_or_unlocked_by_a_topology_that_disables_autolock() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
-        RefreshTarget removedTarget = new RefreshTarget(B, Optional.empty(), Optional.of(MANAGER), fleet.context.outputs(B));
+        RefreshTarget removedTarget =
+                new RefreshTarget(B, Optional.empty(), Optional.of(MANAGER), fleet.context.outputs(B));
         assertThat(fleet.node.read(fleet.context, removedTarget)).isInstanceOf(Observed.Present.class);
 
         ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, UNLOCKED);
@@ -126,14 +133,19 @@ class LocalStatesTest {
     void the_unlock_key_is_not_checked_before_a_stopped_engine_is_started() {
         Address engine = Address.of("engine", "b");
         Change.Update node = new Change.Update(B, UNLOCKED, UNLOCKED, List.of());
-        FakePlanContext unreachableSwarm = Fleet.planKeepingSwarm().withObserved(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
+        FakePlanContext unreachableSwarm =
+                Fleet.planKeepingSwarm().withObserved(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
         Entries down = Entries.NONE.with("running", Values.bool(false));
 
         assertThat(new NodeType(_ -> List.of())
-                        .stepsBeforeDependencyChange(node, new Change.Update(engine, down, Entries.NONE, List.of()), unreachableSwarm))
+                        .stepsBeforeDependencyChange(
+                                node, new Change.Update(engine, down, Entries.NONE, List.of()), unreachableSwarm))
                 .isEmpty();
         assertThat(new NodeType(_ -> List.of())
-                        .stepsBeforeDependencyChange(node, new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()), unreachableSwarm))
+                        .stepsBeforeDependencyChange(
+                                node,
+                                new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()),
+                                unreachableSwarm))
                 .containsExactly(new CheckUnlockKey(B));
     }
 
@@ -216,7 +228,8 @@ class LocalStatesTest {
         Fleet fleet = threeManagers();
         fleet.context.withHost("b", "10.0.0.77", fleet.engine("b"));
         Command showAddresses = Command.readOnly("ip", "-o", "addr", "show");
-        fleet.engine("b").answers(showAddresses, new CommandResult(0, "2: eth0    inet 10.0.0.77/24 scope global eth0\n", ""));
+        fleet.engine("b")
+                .answers(showAddresses, new CommandResult(0, "2: eth0    inet 10.0.0.77/24 scope global eth0\n", ""));
 
         ResourceUpdateFixture b = new ResourceUpdateFixture(fleet.context, fleet.node, B, MANAGER);
         assertThat(b.differences(MANAGER))
@@ -291,11 +304,13 @@ class LocalStatesTest {
         fleet.context.run(first);
         fleet.context.run(last);
         assertThat(fleet.swarmOf("a").token("worker")).isNotEqualTo(before);
-        assertThat(new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE).differences(Entries.NONE))
+        assertThat(new ResourceUpdateFixture(fleet.context, fleet.swarm, Cluster.ADDRESS, Entries.NONE)
+                        .differences(Entries.NONE))
                 .isEmpty();
     }
 
     private static void replace(Fleet fleet, Address node, Entries spec) throws Exception {
-        fleet.context.run(fleet.node.planSteps(new Change.Replace(node, spec, spec, List.of()), Fleet.planKeepingSwarm()));
+        fleet.context.run(
+                fleet.node.planSteps(new Change.Replace(node, spec, spec, List.of()), Fleet.planKeepingSwarm()));
     }
 }

@@ -42,8 +42,8 @@ class NodeLifecycleTest {
 
     @Test
     void a_worker_that_an_interrupted_run_joined_as_a_manager_is_demoted() {
-        FakePlanContext planContext =
-                Fleet.planKeepingSwarm().withObserved(Fleet.node("a"), new Observed.Present(Fleet.spec("manager"), Entries.NONE));
+        FakePlanContext planContext = Fleet.planKeepingSwarm()
+                .withObserved(Fleet.node("a"), new Observed.Present(Fleet.spec("manager"), Entries.NONE));
 
         assertThat(new NodeType(_ -> List.of())
                         .planSteps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planContext))
@@ -61,9 +61,11 @@ class NodeLifecycleTest {
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
 
         assertThat(new NodeType(_ -> List.of())
-                        .stepsBeforeDependencyChange(demotion, engine, Fleet.planKeepingSwarm().withChange(engine)))
+                        .stepsBeforeDependencyChange(
+                                demotion, engine, Fleet.planKeepingSwarm().withChange(engine)))
                 .containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
-        assertThat(new NodeType(_ -> List.of()).planSteps(demotion, Fleet.planKeepingSwarm().withChange(engine)))
+        assertThat(new NodeType(_ -> List.of())
+                        .planSteps(demotion, Fleet.planKeepingSwarm().withChange(engine)))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("ApplyNodeSettings");
         assertThat(new NodeType(_ -> List.of()).planSteps(demotion, Fleet.planKeepingSwarm()))
@@ -151,8 +153,8 @@ class NodeLifecycleTest {
 
         List<Difference> differences =
                 List.of(new Difference("labels[\"old\"]", Values.text("x"), Value.NOTHING, false));
-        fleet.context.run(
-                fleet.node.planSteps(new Change.Update(A, before, Fleet.spec("manager"), differences), Fleet.planKeepingSwarm()));
+        fleet.context.run(fleet.node.planSteps(
+                new Change.Update(A, before, Fleet.spec("manager"), differences), Fleet.planKeepingSwarm()));
 
         Entries after = ((Observed.Present) fleet.readNode(A, "manager")).values();
         assertThat(Values.textMapOf(after, "labels")).isEqualTo(Map.of("size", "small", "theirs", "1"));
@@ -197,7 +199,8 @@ class NodeLifecycleTest {
     void waits_for_an_interrupted_join_that_is_still_pending() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager");
         fleet.engine("b").member().setStateAndError("pending", "");
-        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty()))
+                .isEqualTo(new Observed.Absent());
 
         fleet.context.onPause(() -> fleet.engine("b").member().setStateAndError("inactive", ""));
         fleet.context.run(fleet.joinSteps(B, "worker"));
@@ -208,7 +211,8 @@ class NodeLifecycleTest {
     void a_host_whose_interrupted_join_failed_is_forced_to_leave_and_rejoins() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager");
         fleet.engine("b").member().setStateAndError("error", "context deadline exceeded");
-        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty()))
+                .isEqualTo(new Observed.Absent());
 
         fleet.context.run(fleet.joinSteps(B, "worker"));
         assertThat(fleet.engine("b").writes()).containsExactly("POST /swarm/leave", "POST /swarm/join");
@@ -279,7 +283,8 @@ class NodeLifecycleTest {
     @Test
     void a_host_in_another_swarm_is_foreign_and_is_left_unchanged() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager");
-        FakeSwarmContext foreignSwarm = new FakeSwarmContext(new Ownership("theirs", "another")).withHost("b", "10.0.0.11", fleet.engine("b"));
+        FakeSwarmContext foreignSwarm =
+                new FakeSwarmContext(new Ownership("theirs", "another")).withHost("b", "10.0.0.11", fleet.engine("b"));
         foreignSwarm.run(List.of(new InitSwarm(Cluster.ADDRESS, B.as("host"), Entries.NONE, Entries.NONE)));
         int before = fleet.engine("b").writes().size();
 
@@ -301,7 +306,8 @@ class NodeLifecycleTest {
         fleet.engine("b").wake();
         assertThat(fleet.engine("b").member().state()).isEqualTo("active");
 
-        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty()))
+                .isEqualTo(new Observed.Absent());
         fleet.context.run(fleet.joinSteps(B, "worker"));
 
         assertThat(fleet.engine("b").writes()).endsWith("POST /swarm/leave", "POST /swarm/join");
@@ -317,7 +323,8 @@ class NodeLifecycleTest {
         fleet.context.run(fleet.role(B, "manager", "worker"));
         fleet.engine("c").wake();
 
-        assertThat(fleet.context.connectReadOnly(fleet.node, C, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(fleet.context.connectReadOnly(fleet.node, C, Optional.empty()))
+                .isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -396,7 +403,8 @@ class NodeLifecycleTest {
     @Test
     void an_unstored_node_is_identified_or_demoted_before_its_engine_is_changed() {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
-        FakePlanContext planContext = Fleet.planKeepingSwarm().withChange(new Change.Create(A, Fleet.spec("manager"), true));
+        FakePlanContext planContext =
+                Fleet.planKeepingSwarm().withChange(new Change.Create(A, Fleet.spec("manager"), true));
         NodeType node = new NodeType(_ -> List.of());
 
         assertThat(node.stepsBeforeDependencyChange(
@@ -405,9 +413,12 @@ class NodeLifecycleTest {
                         planContext.withChange(engine)))
                 .containsExactly(new IdentifyNode(A));
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
-        assertThat(node.stepsBeforeDependencyChange(demotion, engine, planContext)).containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
+        assertThat(node.stepsBeforeDependencyChange(demotion, engine, planContext))
+                .containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
         assertThat(node.stepsBeforeDependencyChange(
-                        demotion, engine, planContext.withChange(new Change.Create(Cluster.ADDRESS, Entries.NONE, true))))
+                        demotion,
+                        engine,
+                        planContext.withChange(new Change.Create(Cluster.ADDRESS, Entries.NONE, true))))
                 .isEmpty();
     }
 
@@ -422,7 +433,8 @@ class NodeLifecycleTest {
         context.run(foreignSwarm.joinSteps(Fleet.node("x"), "manager"));
         context.run(foreignSwarm.joinSteps(B, "worker"));
 
-        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty())).isInstanceOf(Observed.Foreign.class);
+        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty()))
+                .isInstanceOf(Observed.Foreign.class);
     }
 
     @Test
@@ -443,7 +455,8 @@ class NodeLifecycleTest {
     @Test
     void a_node_on_a_new_host_is_absent_without_any_request() throws Exception {
         Fleet fleet = new Fleet("a");
-        assertThat(fleet.context.connectReadOnly(fleet.node, C, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(fleet.context.connectReadOnly(fleet.node, C, Optional.empty()))
+                .isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -476,8 +489,8 @@ class NodeLifecycleTest {
                         new ApiPath("/services/create"),
                         EngineJson.parse(
                                 "{\"Name\":\"theirs\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"x\"}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
-        assertThatThrownBy(() -> fleet.context.run(
-                        fleet.node.planSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext())))
+        assertThatThrownBy(() -> fleet.context.run(fleet.node.planSteps(
+                        new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext())))
                 .hasMessageContaining("it runs services that skep does not manage: theirs");
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
     }
@@ -485,13 +498,14 @@ class NodeLifecycleTest {
     @Test
     void a_swarm_with_only_imported_services_is_dissolved() throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
-        String id = fleet.swarmOf("a")
-                .makeByHand("services", EngineJson.object().put("Name", "taken"));
+        String id =
+                fleet.swarmOf("a").makeByHand("services", EngineJson.object().put("Name", "taken"));
         fleet.context.addOutputs(
                 Address.of("service", "taken"),
                 Entries.NONE.with("service_id", Values.text(id)).with("imported", Values.bool(true)));
 
-        fleet.context.run(fleet.node.planSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext()));
+        fleet.context.run(
+                fleet.node.planSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext()));
 
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
     }

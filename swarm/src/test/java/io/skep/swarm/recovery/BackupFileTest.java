@@ -72,7 +72,8 @@ class BackupFileTest {
         Files.write(file(), List.of(lines.get(0), lines.get(1), lines.get(3), lines.get(2)));
         assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("record 2");
         Files.write(file(), KEY.encrypt(new EncryptionContext("state", "x", 1), "{}".getBytes(StandardCharsets.UTF_8)));
-        assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("is not a swarm backup. It is a state file");
+        assertThatThrownBy(() -> BackupFile.read(file(), KEY))
+                .hasMessageContaining("is not a swarm backup. It is a state file");
     }
 
     @Test

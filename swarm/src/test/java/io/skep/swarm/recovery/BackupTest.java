@@ -47,7 +47,9 @@ class BackupTest {
         assertThat(source.managerCount()).isEqualTo(3);
         assertThat(source.metadata().nodes()).contains("a (manager)", "c (manager)");
         assertThat(source.metadata().autolocked()).isFalse();
-        assertThat(BackupSource.select(fleet.context, Optional.of("c"), BACKUP_TIME).address()).isEqualTo(Fleet.node("c"));
+        assertThat(BackupSource.select(fleet.context, Optional.of("c"), BACKUP_TIME)
+                        .address())
+                .isEqualTo(Fleet.node("c"));
         assertThatThrownBy(() -> BackupSource.select(fleet.context, Optional.of("x"), BACKUP_TIME))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("x is not a reachable manager");
@@ -61,7 +63,8 @@ class BackupTest {
         BackupSource source = BackupSource.select(fleet.context, Optional.empty(), BACKUP_TIME);
         assertThat(source.metadata().unlockKey()).startsWith("SWMKEY");
 
-        fleet.context.run(List.of(new PackRaft(source.address(), source.metadata().nodeId(), "now", PackRaft.KEEP_QUORUM)));
+        fleet.context.run(
+                List.of(new PackRaft(source.address(), source.metadata().nodeId(), "now", PackRaft.KEEP_QUORUM)));
         fleet.engine("b").restart();
         assertThat(fleet.engine("b").member().state()).isEqualTo("locked");
         fleet.context.run(List.of(new AwaitManagerReturn(source.address()), new RemoveRemoteArchive(source.address())));
@@ -71,7 +74,8 @@ class BackupTest {
                 .contains(RaftCommands.pack(DATA_ROOT).line())
                 .last()
                 .isEqualTo("rm -f /var/lib/docker/skep-backup.tar.gz");
-        assertThat(fleet.context.lines() + fleet.context.outputs("node").toString()).doesNotContain("SWMKEY");
+        assertThat(fleet.context.lines() + fleet.context.outputs("node").toString())
+                .doesNotContain("SWMKEY");
     }
 
     @Test
@@ -120,8 +124,10 @@ class BackupTest {
         Fleet fleet = threeManagers();
         Address host = restoreOnNewHost(fleet);
 
-        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "n", "sum")).hasMessageContaining("The swarm is still running");
-        assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "later")))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "n", "sum"))
+                .hasMessageContaining("The swarm is still running");
+        assertThatThrownBy(() ->
+                        fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "later")))
                 .hasMessageContaining("n is in a swarm");
     }
 
@@ -153,7 +159,8 @@ class BackupTest {
         Address host = lost.addHost("n", "10.9.0.1");
         lost.stubRestore("n", "now", otherNodeId);
 
-        assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "now")))
+        assertThatThrownBy(() ->
+                        fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "now")))
                 .hasMessageContaining("n has the node ID " + otherNodeId + ", but skep expected");
     }
 
@@ -173,7 +180,19 @@ class BackupTest {
 
     static BackupMetadata metadata(String node) {
         return new BackupMetadata(
-                "shop", "lineage", "cluster1", "b", node, "10.0.0.11", "28.5.2", BACKUP_TIME, false, "", List.of(), "sum", 3);
+                "shop",
+                "lineage",
+                "cluster1",
+                "b",
+                node,
+                "10.0.0.11",
+                "28.5.2",
+                BACKUP_TIME,
+                false,
+                "",
+                List.of(),
+                "sum",
+                3);
     }
 
     @Test

@@ -41,7 +41,8 @@ final class LostFleet {
             engine.answers(RaftCommands.testRestoreMarker("/var/lib/docker", "sum"), new CommandResult(0, "", ""));
             engine.answers(
                     RaftCommands.removeRestoreMarker("/var/lib/docker", "sum"),
-                    () -> engine.answers(RaftCommands.testRestoreMarker("/var/lib/docker", "sum"), new CommandResult(1, "", "")));
+                    () -> engine.answers(
+                            RaftCommands.testRestoreMarker("/var/lib/docker", "sum"), new CommandResult(1, "", "")));
         });
     }
 }

@@ -71,7 +71,8 @@ class RaftCommandsTest {
                 .isEqualTo("ls /data/swarm/raft/snap-v3-encrypted /data/swarm/raft/wal-v3-encrypted");
         assertThat(RaftCommands.testKeyEncrypted("/data").line())
                 .isEqualTo("grep -q ENCRYPTED /data/swarm/certificates/swarm-node.key");
-        assertThat(RaftCommands.removeRestoreMarker("/data", "abc").line()).isEqualTo("rm -f /data/swarm/skep-restored-abc");
+        assertThat(RaftCommands.removeRestoreMarker("/data", "abc").line())
+                .isEqualTo("rm -f /data/swarm/skep-restored-abc");
         assertThat(RaftCommands.listCopies("/data").line()).isEqualTo("find /data -maxdepth 1 -name 'swarm-before-*'");
         assertThat(RaftCommands.removeArchive("/data").line()).isEqualTo("rm -f /data/skep-backup.tar.gz");
         assertThat(RaftCommands.copy("/data", "now").line())
@@ -153,7 +154,9 @@ class RaftCommandsTest {
         Files.writeString(marker, "");
         run(RaftCommands.pack(data));
         byte[] archive = Files.readAllBytes(root.resolve("skep-backup.tar.gz"));
-        assertThat(TarNames.list(archive)).contains("swarm/docker-state.json").doesNotContain("swarm/skep-restored-old");
+        assertThat(TarNames.list(archive))
+                .contains("swarm/docker-state.json")
+                .doesNotContain("swarm/skep-restored-old");
 
         assertThat(run(RaftCommands.testRestoreMarker(data, "old"))).isZero();
         assertThat(run(RaftCommands.removeRestoreMarker(data, "old"))).isZero();
@@ -208,7 +211,8 @@ class RaftCommandsTest {
 
     private Process start(Command command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command.line()).redirectErrorStream(true);
-        builder.environment().merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
+        builder.environment()
+                .merge("PATH", root.resolve("bin").toString(), (path, stubDirectory) -> stubDirectory + ":" + path);
         Process process = builder.start();
         process.getOutputStream().close();
         return process;

@@ -60,11 +60,14 @@ class RaftPositionTest {
     void selects_a_lower_bound_only_if_it_exceeds_the_exact_position() throws Exception {
         String voteLine = vote(4, 900, 4, 950);
 
-        assertThat(compare(voteLine, "", "0000000000000001-0000000000000385.wal").best())
+        assertThat(compare(voteLine, "", "0000000000000001-0000000000000385.wal")
+                        .best())
                 .isEqualTo(B);
-        assertThat(compare(voteLine, "", "0000000000000001-0000000000000384.wal").best())
+        assertThat(compare(voteLine, "", "0000000000000001-0000000000000384.wal")
+                        .best())
                 .isEqualTo(A);
-        assertThat(compare(voteLine, "", "0000000000000001-0000000000000385.wal").positionDescriptions())
+        assertThat(compare(voteLine, "", "0000000000000001-0000000000000385.wal")
+                        .positionDescriptions())
                 .contains("b: its log reaches at least index 901");
     }
 
@@ -84,6 +87,7 @@ class RaftPositionTest {
         fleet.engine("b").answers(RaftCommands.listLogFiles("/var/lib/docker"), new CommandResult(0, filesOfB, ""));
         fleet.engine("a").answers(RaftCommands.readLastVote(), new CommandResult(0, logOfA, ""));
         fleet.engine("b").answers(RaftCommands.readLastVote(), new CommandResult(0, logOfB, ""));
-        return SurvivingManagers.compare(fleet.context, new LeaderlessSwarm(new TreeSet<>(List.of(A, B)), new TreeMap<>()));
+        return SurvivingManagers.compare(
+                fleet.context, new LeaderlessSwarm(new TreeSet<>(List.of(A, B)), new TreeMap<>()));
     }
 }

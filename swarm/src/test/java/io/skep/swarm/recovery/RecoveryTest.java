@@ -57,14 +57,18 @@ class RecoveryTest {
     void reports_a_lost_quorum_with_each_managers_status_and_the_recovery_command() throws Exception {
         Fleet fleet = fleetWithLostQuorum();
 
-        assertThat(Managers.find(fleet.context)).isInstanceOfSatisfying(Managers.SearchResult.Unavailable.class, silent -> {
-            assertThat(silent.leaderless()).hasValueSatisfying(leaderless -> {
-                assertThat(leaderless.hasLostQuorum()).isTrue();
-                assertThat(leaderless.responding()).containsExactly(A);
-            });
-            assertThat(silent.reason())
-                    .isEqualTo("the swarm has lost quorum: only 1 of its 3 managers responds (a), but 2 are needed to" + " change anything (b: no route to host; c: no route to host). Bring another manager" + " back online. If they are permanently lost, run: skep swarm recover");
-        });
+        assertThat(Managers.find(fleet.context))
+                .isInstanceOfSatisfying(Managers.SearchResult.Unavailable.class, silent -> {
+                    assertThat(silent.leaderless()).hasValueSatisfying(leaderless -> {
+                        assertThat(leaderless.hasLostQuorum()).isTrue();
+                        assertThat(leaderless.responding()).containsExactly(A);
+                    });
+                    assertThat(silent.reason())
+                            .isEqualTo(
+                                    "the swarm has lost quorum: only 1 of its 3 managers responds (a), but 2 are needed to"
+                                            + " change anything (b: no route to host; c: no route to host). Bring another manager"
+                                            + " back online. If they are permanently lost, run: skep swarm recover");
+                });
         for (Address address : List.of(Fleet.node("a"), Fleet.node("w"))) {
             assertThat(fleet.readNode(address, "manager")).isInstanceOf(Observed.Unreachable.class);
         }
@@ -74,7 +78,8 @@ class RecoveryTest {
 
     @Test
     void does_not_report_a_lost_quorum_during_a_leader_election() {
-        LeaderlessSwarm electing = new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
+        LeaderlessSwarm electing =
+                new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
 
         assertThat(electing.hasLostQuorum()).isFalse();
         assertThat(electing.describe())
@@ -132,7 +137,11 @@ class RecoveryTest {
                         new CommandResult(0, "/var/lib/docker/swarm-before-now\n", ""));
         assertThat(detectInterrupted(fleet)).hasValueSatisfying(interrupted -> {
             assertThat(interrupted.host()).isEqualTo(A);
-            assertThat(interrupted.staleManagers()).hasSize(2).first().asString().startsWith("b (");
+            assertThat(interrupted.staleManagers())
+                    .hasSize(2)
+                    .first()
+                    .asString()
+                    .startsWith("b (");
         });
         fleet.context.run(recoverySteps(fleet));
         assertThat(detectInterrupted(fleet)).isEmpty();
@@ -162,7 +171,8 @@ class RecoveryTest {
         Fleet fleet = fleetWithLostQuorum();
         fleet.engine("a")
                 .answers(
-                        RaftCommands.testKeyEncrypted("/var/lib/docker"), new CommandResult(2, "", "grep: swarm-node.key: No such file"));
+                        RaftCommands.testKeyEncrypted("/var/lib/docker"),
+                        new CommandResult(2, "", "grep: swarm-node.key: No such file"));
 
         assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
                 .hasMessageContaining("cannot determine whether the manager is autolocked")
@@ -217,7 +227,9 @@ class RecoveryTest {
     void stops_before_any_change_if_the_raft_log_cannot_be_copied() throws Exception {
         Fleet fleet = fleetWithLostQuorum();
         fleet.engine("a")
-                .answers(RaftCommands.copy("/var/lib/docker", TIMESTAMP), new CommandResult(1, "", "cp: No space left on device"));
+                .answers(
+                        RaftCommands.copy("/var/lib/docker", TIMESTAMP),
+                        new CommandResult(1, "", "cp: No space left on device"));
 
         assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))
                 .hasMessageContaining("No space left on device")

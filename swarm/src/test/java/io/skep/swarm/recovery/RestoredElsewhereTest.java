@@ -54,7 +54,8 @@ class RestoredElsewhereTest {
                 .withObserved(Cluster.ADDRESS, new Observed.Present(Entries.NONE, swarm));
         for (String nameAndRole : List.of("o=" + roleOfO, "p=" + roleOfP)) {
             Entries spec = Fleet.spec(nameAndRole.substring(2));
-            context.withDesired(Fleet.node(nameAndRole), spec).withChange(new Change.Create(Fleet.node(nameAndRole), spec, false));
+            context.withDesired(Fleet.node(nameAndRole), spec)
+                    .withChange(new Change.Create(Fleet.node(nameAndRole), spec, false));
         }
         return context;
     }
@@ -63,8 +64,8 @@ class RestoredElsewhereTest {
         List<Step> steps = new ArrayList<>();
         for (String name : List.of("o", "p")) {
             Address node = Fleet.node(name);
-            steps.addAll(
-                    fleet.node.planSteps(new Change.Create(node, context.spec(node).orElseThrow(), false), context));
+            steps.addAll(fleet.node.planSteps(
+                    new Change.Create(node, context.spec(node).orElseThrow(), false), context));
         }
         return steps;
     }

@@ -45,7 +45,8 @@ class DisruptionBatchesTest {
     void upgrades_the_manager_that_initialized_the_swarm_last() {
         planUpgrades("a=manager", "b=manager", "c=manager");
         plan.withObserved(
-                Cluster.ADDRESS, new Observed.Present(Entries.NONE, Entries.NONE.with("manager", Values.text("host.a"))));
+                Cluster.ADDRESS,
+                new Observed.Present(Entries.NONE, Entries.NONE.with("manager", Values.text("host.a"))));
 
         applyRules();
 
@@ -55,7 +56,8 @@ class DisruptionBatchesTest {
     @Test
     void upgrades_canaries_first_in_order_and_the_rest_in_batches() {
         planUpgrades("a=manager", "b=worker", "c=worker", "d=worker", "e=worker", "f=worker");
-        setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("f", "c"))).with("batch", Values.number(2)));
+        setUpgradeSettings(
+                Entries.NONE.with("canary", Values.texts(List.of("f", "c"))).with("batch", Values.number(2)));
 
         applyRules();
 
@@ -65,7 +67,8 @@ class DisruptionBatchesTest {
         assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.d:MakeWay")).isFalse();
         assertThat(graph.isOrdered("node.b:NoteServices", "node.d:MakeWay")).isTrue();
         assertThat(graph.isOrdered("node.d:NoteServices", "node.b:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:NoteServices")).isTrue();
+        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:NoteServices"))
+                .isTrue();
         assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.e:MakeWay")).isTrue();
         assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
     }
@@ -109,7 +112,8 @@ class DisruptionBatchesTest {
                 });
 
         setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("host.web[\"one\"]"))));
-        assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches())).isEmpty();
+        assertThat(new TestStepGraph().applyRules(plan, new DisruptionBatches()))
+                .isEmpty();
     }
 
     @Test
@@ -151,7 +155,8 @@ class DisruptionBatchesTest {
 
         assertThat(graph.applyRules(plan, new EncryptedOverlayCompatibility()))
                 .hasSize(warnings)
-                .allSatisfy(diagnostic -> assertThat(diagnostic.detail()).contains("network.front", "Docker Engine 29", "a is"));
+                .allSatisfy(diagnostic ->
+                        assertThat(diagnostic.detail()).contains("network.front", "Docker Engine 29", "a is"));
     }
 
     @ParameterizedTest
@@ -204,8 +209,8 @@ class DisruptionBatchesTest {
                 .withObserved(node, new Observed.Present(Fleet.spec(role), Entries.NONE))
                 .withObserved(node.as("host"), new Observed.Present(Entries.NONE, Entries.NONE))
                 .withChange(update(node.as("engine"), versionDifference()));
-        List<Step> steps =
-                new ArrayList<>(TYPE.stepsBeforeDependencyChange(nodeUpdate(node, role), plan.change(node.as("engine")), plan));
+        List<Step> steps = new ArrayList<>(
+                TYPE.stepsBeforeDependencyChange(nodeUpdate(node, role), plan.change(node.as("engine")), plan));
         steps.add(new Install(node.as("engine")));
         steps.addAll(TYPE.planSteps(nodeUpdate(node, role), plan));
         graph.with(steps);

@@ -88,7 +88,8 @@ class LockedManagersTest {
                 .with(List.of(new JoinNode(Fleet.node("c"), MANAGER), new RotateJoinTokens(Fleet.node("c"))));
         graph.applyRules(new FakePlanContext(), new TokensAfterJoins());
 
-        assertThat(graph.isOrdered("node.b:JoinNode", "node.c:RotateJoinTokens")).isTrue();
+        assertThat(graph.isOrdered("node.b:JoinNode", "node.c:RotateJoinTokens"))
+                .isTrue();
     }
 
     @Test

@@ -69,8 +69,10 @@ class OutageTest {
                 .isEmpty();
 
         assertThat(graph.isOrdered("node.a:MakeWay", "host.a:CreateHost")).isTrue();
-        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:NoteServices")).isTrue();
-        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.c:NoteServices")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:NoteServices"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.c:NoteServices"))
+                .isTrue();
     }
 
     @Test

@@ -45,8 +45,10 @@ class RulesTest {
                 .with(joinSteps(B, "manager"))
                 .with(joinSteps(C, "worker"));
         graph.applyRules(planKeepingSwarm(), new KeepQuorum());
-        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.b:JoinNode")).isTrue();
-        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.c:JoinNode")).isFalse();
+        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.b:JoinNode"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.c:JoinNode"))
+                .isFalse();
         assertThat(graph.isOrdered("node.b:JoinNode", "node.c:JoinNode")).isFalse();
     }
 
@@ -79,14 +81,17 @@ class RulesTest {
                 .withObserved(A.as("host"), present)
                 .withObserved(B, present)
                 .withObserved(B.as("host"), new Observed.Unreachable("b does not answer"));
-        TestStepGraph graph = new TestStepGraph().with(removalSteps(A, "manager")).with(removalSteps(B, "manager"));
+        TestStepGraph graph =
+                new TestStepGraph().with(removalSteps(A, "manager")).with(removalSteps(B, "manager"));
         graph.applyRules(plan, new KeepQuorum());
         assertThat(graph.isOrdered("node.b:RemoveNode", "node.a:DemoteNode")).isTrue();
     }
 
     @Test
     void a_promotion_comes_before_a_demotion() {
-        TestStepGraph graph = new TestStepGraph().with(roleChangeSteps(A, "manager", "worker")).with(roleChangeSteps(B, "worker", "manager"));
+        TestStepGraph graph = new TestStepGraph()
+                .with(roleChangeSteps(A, "manager", "worker"))
+                .with(roleChangeSteps(B, "worker", "manager"));
         graph.applyRules(planKeepingSwarm(), new KeepQuorum());
         assertThat(graph.isOrdered("node.b:ApplyNodeSettings", "node.a:DemoteNode"))
                 .isTrue();
@@ -115,17 +120,18 @@ class RulesTest {
 
     @Test
     void rejects_workers_or_services_without_a_manager() {
-        for (FakePlanContext plan :
-                List.of(new FakePlanContext().withDesired(A, Fleet.spec("worker")), new FakePlanContext().withDesired(WEB, Entries.NONE))) {
+        for (FakePlanContext plan : List.of(
+                new FakePlanContext().withDesired(A, Fleet.spec("worker")),
+                new FakePlanContext().withDesired(WEB, Entries.NONE))) {
             assertThat(new TestStepGraph().applyRules(plan, new KeepQuorum()))
                     .singleElement()
                     .satisfies(each -> {
                         assertThat(each.severity()).isEqualTo(Severity.ERROR);
-                        assertThat(each.hint())
-                                .contains("Add swarm { role = \"manager\" } to a host block.");
+                        assertThat(each.hint()).contains("Add swarm { role = \"manager\" } to a host block.");
                     });
         }
-        assertThat(new TestStepGraph().applyRules(new FakePlanContext(), new KeepQuorum())).isEmpty();
+        assertThat(new TestStepGraph().applyRules(new FakePlanContext(), new KeepQuorum()))
+                .isEmpty();
     }
 
     @Test
@@ -178,7 +184,8 @@ class RulesTest {
         destroyPlan.withChange(new Change.Delete(engine, Entries.NONE, "destroy"));
         graph.with(List.of(new Configure(engine)));
         graph.applyRules(destroyPlan, new RemoveServicesBeforeNodes());
-        assertThat(graph.sequentialOrder()).endsWith("node.a:RemoveNode", "swarm.cluster:EndSwarm", "engine.a:Configure");
+        assertThat(graph.sequentialOrder())
+                .endsWith("node.a:RemoveNode", "swarm.cluster:EndSwarm", "engine.a:Configure");
     }
 
     @Test
@@ -222,7 +229,8 @@ class RulesTest {
             String name = managers.substring(index, index + 1);
             plan.withDesired(Fleet.node(name), Fleet.spec("manager")).withObserved(Fleet.node(name), present);
             plan.withObserved(
-                    Address.of("host", name), name.equals(unreachable) ? new Observed.Unreachable("does not answer") : present);
+                    Address.of("host", name),
+                    name.equals(unreachable) ? new Observed.Unreachable("does not answer") : present);
         }
         Address engine = Address.of("engine", "a");
         plan.withChange(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
@@ -236,7 +244,8 @@ class RulesTest {
     void managers_rejoin_before_engine_changes_that_need_them_for_quorum() {
         FakePlanContext plan = new FakePlanContext();
         Observed.Present present = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
-        Observed.Present staleNode = new Observed.Present(Fleet.spec("manager").with("joined", Values.bool(false)), Entries.NONE);
+        Observed.Present staleNode =
+                new Observed.Present(Fleet.spec("manager").with("joined", Values.bool(false)), Entries.NONE);
         for (String name : List.of("a", "b", "c")) {
             plan.withDesired(Fleet.node(name), Fleet.spec("manager"))
                     .withObserved(Fleet.node(name), name.equals("c") ? staleNode : present)
@@ -353,14 +362,15 @@ class RulesTest {
                 .with(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)))
                 .with(List.of(new Configure(engine), new Restart(engine)));
         graph.applyRules(planKeepingSwarm(), new EngineBeforeSwarm());
-        assertThat(graph.isOrdered("engine.a:Restart", "swarm.cluster:InitSwarm")).isTrue();
+        assertThat(graph.isOrdered("engine.a:Restart", "swarm.cluster:InitSwarm"))
+                .isTrue();
     }
 
     @Test
     void rejects_replacing_the_swarm() {
         Difference subnet = new Difference("subnet_size", Values.number(24), Values.number(26), true);
-        FakePlanContext plan =
-                planKeepingSwarm().withChange(new Change.Replace(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of(subnet)));
+        FakePlanContext plan = planKeepingSwarm()
+                .withChange(new Change.Replace(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of(subnet)));
         assertThat(new TestStepGraph().applyRules(plan, new ForbidSwarmReplacement()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).contains("subnet_size"));
@@ -379,12 +389,14 @@ class RulesTest {
     }
 
     private List<Step> roleChangeSteps(Address address, String from, String to) {
-        return node.planSteps(new Change.Update(address, Fleet.spec(from), Fleet.spec(to), List.of()), planKeepingSwarm());
+        return node.planSteps(
+                new Change.Update(address, Fleet.spec(from), Fleet.spec(to), List.of()), planKeepingSwarm());
     }
 
     private List<Step> replacementSteps(Address address) {
         return node.planSteps(
-                new Change.Replace(address, Fleet.spec("manager"), Fleet.spec("manager"), List.of()), planKeepingSwarm());
+                new Change.Replace(address, Fleet.spec("manager"), Fleet.spec("manager"), List.of()),
+                planKeepingSwarm());
     }
 
     /** A stand-in for a step from another module. The rules use only its address. */

@@ -37,14 +37,16 @@ class SubnetRulesTest {
         "'',          187, Subnet nearly full",
         "'',          400, Subnet too small"
     })
-    void warns_about_a_nearly_full_subnet_and_rejects_one_that_is_too_small(String subnet, long replicas, String summary) {
+    void warns_about_a_nearly_full_subnet_and_rejects_one_that_is_too_small(
+            String subnet, long replicas, String summary) {
         FakePlanContext context = planContext(replicas).withDesired(FRONT, network(subnet));
 
         List<Diagnostic> diagnostics = new TestStepGraph().applyRules(context, new SubnetCapacity());
 
         assertThat(diagnostics.stream().map(Diagnostic::summary))
                 .isEqualTo(summary.equals("OK") ? List.of() : List.of(summary));
-        assertThat(diagnostics).allMatch(diagnostic -> (diagnostic.severity() == Severity.ERROR) == summary.endsWith("small"));
+        assertThat(diagnostics)
+                .allMatch(diagnostic -> (diagnostic.severity() == Severity.ERROR) == summary.endsWith("small"));
     }
 
     @Test
@@ -57,7 +59,10 @@ class SubnetRulesTest {
                 .singleElement()
                 .satisfies(diagnostic -> {
                     assertThat(diagnostic.detail())
-                            .isEqualTo("network.front needs 274 addresses, and its subnet 10.7.0.0/24 has 254 usable addresses. " + "Required: 250 tasks, 20 extra tasks during start-first updates, 1 virtual IPs, " + "2 load balancers (one per node), 1 gateway.");
+                            .isEqualTo(
+                                    "network.front needs 274 addresses, and its subnet 10.7.0.0/24 has 254 usable addresses. "
+                                            + "Required: 250 tasks, 20 extra tasks during start-first updates, 1 virtual IPs, "
+                                            + "2 load balancers (one per node), 1 gateway.");
                     assertThat(diagnostic.hint().orElseThrow()).startsWith("Use a subnet of /23 or larger");
                 });
     }
@@ -65,13 +70,16 @@ class SubnetRulesTest {
     @Test
     void checks_subnets_that_the_swarm_allocates() {
         Entries swarm = Entries.NONE.with("subnet_size", Values.number(28));
-        FakePlanContext context = planContext(13).withDesired(FRONT, network("")).withDesired(Cluster.ADDRESS, swarm);
+        FakePlanContext context =
+                planContext(13).withDesired(FRONT, network("")).withDesired(Cluster.ADDRESS, swarm);
         assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("the /28 subnet that the swarm allocates"));
+                .satisfies(diagnostic ->
+                        assertThat(diagnostic.detail()).contains("the /28 subnet that the swarm allocates"));
 
         context.withObserved(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
-        assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity())).isEmpty();
+        assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity()))
+                .isEmpty();
     }
 
     @Test
@@ -80,11 +88,13 @@ class SubnetRulesTest {
                 .with("mode", Values.text("global"))
                 .with("endpoint_mode", Values.text("dnsrr"))
                 .with("networks", Values.texts(List.of("front")));
-        FakePlanContext context = planContext(1).withDesired(WEB, globalService).withDesired(FRONT, network("10.7.0.0/29"));
+        FakePlanContext context =
+                planContext(1).withDesired(WEB, globalService).withDesired(FRONT, network("10.7.0.0/29"));
 
         assertThat(new TestStepGraph().applyRules(context, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(diagnostic -> assertThat(diagnostic.detail()).contains("needs 5 addresses", "has 6 usable addresses. Required: 2 tasks"));
+                .satisfies(diagnostic -> assertThat(diagnostic.detail())
+                        .contains("needs 5 addresses", "has 6 usable addresses. Required: 2 tasks"));
     }
 
     @Test
@@ -113,28 +123,34 @@ class SubnetRulesTest {
         assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
                 .singleElement()
                 .satisfies(diagnostic -> assertThat(diagnostic.detail())
-                        .isEqualTo("network.front and network.back have overlapping subnets: " + "10.7.0.0/16 and 10.7.3.0/24."));
+                        .isEqualTo("network.front and network.back have overlapping subnets: "
+                                + "10.7.0.0/16 and 10.7.3.0/24."));
     }
 
     @Test
     void rejects_a_subnet_that_the_swarm_allocated_to_another_network() {
-        FakePlanContext context = planContext(1).withDesired(FRONT, network("")).withDesired(BACK, network("10.0.1.0/24"));
-        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets())).isEmpty();
+        FakePlanContext context =
+                planContext(1).withDesired(FRONT, network("")).withDesired(BACK, network("10.0.1.0/24"));
+        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
+                .isEmpty();
 
         context.withObserved(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
-        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets())).hasSize(1);
+        assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
+                .hasSize(1);
     }
 
     @Test
     void warns_about_a_subnet_inside_the_default_address_pool() {
         Entries swarm = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
-        FakePlanContext context = planContext(1).withDesired(FRONT, network("10.7.0.0/24")).withDesired(Cluster.ADDRESS, swarm);
+        FakePlanContext context =
+                planContext(1).withDesired(FRONT, network("10.7.0.0/24")).withDesired(Cluster.ADDRESS, swarm);
 
         assertThat(new TestStepGraph().applyRules(context, new DistinctSubnets()))
                 .singleElement()
                 .satisfies(diagnostic -> {
                     assertThat(diagnostic.severity()).isEqualTo(Severity.WARNING);
-                    assertThat(diagnostic.detail()).contains("The swarm may allocate it to a network without a subnet first");
+                    assertThat(diagnostic.detail())
+                            .contains("The swarm may allocate it to a network without a subnet first");
                 });
     }
 
@@ -143,8 +159,10 @@ class SubnetRulesTest {
         Entries ingress = network("").with("ingress", Values.bool(true));
         Entries published = service(1).with("port", new Items(List.of(Values.textEntries(Map.of("target", "80")))));
         Change.Create create = new Change.Create(FRONT, ingress, false);
-        FakePlanContext context =
-                planContext(1).withDesired(FRONT, ingress).withDesired(WEB, published).withChange(create);
+        FakePlanContext context = planContext(1)
+                .withDesired(FRONT, ingress)
+                .withDesired(WEB, published)
+                .withChange(create);
         context.withChange(new Change.Create(WEB, published, false));
         TestStepGraph graph = new TestStepGraph()
                 .with(new NetworkType().planSteps(create, context))
@@ -154,12 +172,15 @@ class SubnetRulesTest {
         assertThat(graph.isOrdered("network.front:CreateNetwork", "service.web:CreateService"))
                 .isTrue();
 
-        FakePlanContext withRunningService =
-                planContext(1).withDesired(FRONT, ingress).withDesired(WEB, published).withChange(create);
+        FakePlanContext withRunningService = planContext(1)
+                .withDesired(FRONT, ingress)
+                .withDesired(WEB, published)
+                .withChange(create);
         withRunningService.withObserved(WEB, new Observed.Present(published, Entries.NONE));
         assertThat(graph.applyRules(withRunningService, new ProtectIngress()))
                 .singleElement()
-                .satisfies(diagnostic -> assertThat(diagnostic.detail()).endsWith("while service.web publishes ports through it."));
+                .satisfies(diagnostic ->
+                        assertThat(diagnostic.detail()).endsWith("while service.web publishes ports through it."));
     }
 
     private static FakePlanContext planContext(long replicas) {

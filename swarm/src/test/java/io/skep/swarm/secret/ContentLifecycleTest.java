@@ -113,7 +113,8 @@ class ContentLifecycleTest {
     private Entries refresh(Fleet fleet, Entries desired) throws Exception {
         Observed observed = secrets.read(
                 fleet.context,
-                new RefreshTarget(SECRET, Optional.of(desired), Optional.of(spec("one")), fleet.context.outputs(SECRET)));
+                new RefreshTarget(
+                        SECRET, Optional.of(desired), Optional.of(spec("one")), fleet.context.outputs(SECRET)));
         return ((Observed.Present) observed).values();
     }
 

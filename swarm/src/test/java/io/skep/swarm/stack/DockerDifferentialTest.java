@@ -91,7 +91,8 @@ class DockerDifferentialTest {
                 .as("seed %d: %s", seed, original.messages())
                 .isFalse();
 
-        StackFixture resolved = StackFixture.of(withoutRepeats(config).toString().replace("$", "$$"));
+        StackFixture resolved =
+                StackFixture.of(withoutRepeats(config).toString().replace("$", "$$"));
         generated
                 .files()
                 .forEach((name, text) ->
@@ -105,11 +106,13 @@ class DockerDifferentialTest {
                 .filter(warning -> warning.summary().contains("docker stack deploy"))
                 .map(Diagnostic::subject)
                 .<SourceRange>map(location -> location.orElseThrow())
-                .map(location -> generated.settingAt(location.file(), location.start().line()))
+                .map(location ->
+                        generated.settingAt(location.file(), location.start().line()))
                 .toList();
         config.path("services").properties().forEach(service -> {
             String address = "service.shop_" + service.getKey();
-            Entries spec = Objects.requireNonNull(fromSkep.get(address), address).spec();
+            Entries spec =
+                    Objects.requireNonNull(fromSkep.get(address), address).spec();
             Entries expected = expected(
                     Objects.requireNonNull(fromDocker.get(address), address).spec(), service.getValue());
             Set<String> warnedAttributes = warned.stream()
@@ -130,7 +133,8 @@ class DockerDifferentialTest {
             if (warnedAttributes.contains(attribute)) {
                 excused++;
             } else if (!actual.equals(expected)) {
-                unreportedDifferences.add("%n%s, %s: skep has %s, Docker has %s".formatted(label, attribute, actual, expected));
+                unreportedDifferences.add(
+                        "%n%s, %s: skep has %s, Docker has %s".formatted(label, attribute, actual, expected));
             }
         }
     }
@@ -147,7 +151,9 @@ class DockerDifferentialTest {
             case Value.Items(var items) ->
                 items.stream().map(item -> "[" + render(item) + "]").collect(Collectors.joining());
             default ->
-                Set.of("false", "0", "null", "\"\"").contains(ValuePrinter.print(value)) ? "" : ValuePrinter.print(value);
+                Set.of("false", "0", "null", "\"\"").contains(ValuePrinter.print(value))
+                        ? ""
+                        : ValuePrinter.print(value);
         };
     }
 

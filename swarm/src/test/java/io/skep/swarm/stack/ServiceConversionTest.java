@@ -108,7 +108,8 @@ class ServiceConversionTest {
                 "{ target: 53, protocol: udp } | 53/udp"
             })
     void converts_ports_in_short_and_long_syntax(String entry, String ports) {
-        StackFixture stack = StackFixture.service("ports: [" + (entry.startsWith("{") ? entry : '"' + entry + '"') + "]");
+        StackFixture stack =
+                StackFixture.service("ports: [" + (entry.startsWith("{") ? entry : '"' + entry + '"') + "]");
 
         assertThat(stack.webAttribute("port"))
                 .isEqualTo(Arrays.stream(ports.split(" (?=\\d)"))

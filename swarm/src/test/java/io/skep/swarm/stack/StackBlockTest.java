@@ -68,7 +68,8 @@ class StackBlockTest {
         Map<String, Resource> resources = inModule.byAddress();
         assertThat(resources).containsOnlyKeys("module.eu.network.shop_default", "module.eu.service.shop_web");
         Resource web = inModule.resource("module.eu.service.shop_web");
-        assertThat(ValuePrinter.print(web.spec().get("network"))).contains("source = \"module.eu.network.shop_default\"");
+        assertThat(ValuePrinter.print(web.spec().get("network")))
+                .contains("source = \"module.eu.network.shop_default\"");
         assertThat(Values.textMapOf(web.spec(), "labels")).containsEntry("com.docker.stack.namespace", "eu-shop");
     }
 
@@ -174,9 +175,10 @@ class StackBlockTest {
 
         assertThat(stack.resources()).isEmpty();
         assertThat(stack.messages())
+                .anyMatch(message -> message.startsWith("compose.yaml:4:5: Unknown key;")
+                        && message.contains("Did you mean \"image\"?"))
                 .anyMatch(message ->
-                        message.startsWith("compose.yaml:4:5: Unknown key;") && message.contains("Did you mean \"image\"?"))
-                .anyMatch(message -> message.startsWith("compose.yaml:5:15: Unknown key;") && message.contains("\"replica\""))
+                        message.startsWith("compose.yaml:5:15: Unknown key;") && message.contains("\"replica\""))
                 .anyMatch(message -> message.startsWith("compose.yaml:5:27: Invalid Compose file;")
                         || message.startsWith("compose.yaml:5:33:"))
                 .anyMatch(message -> message.startsWith("compose.yaml:6:5: Invalid Compose file;"));
@@ -186,7 +188,8 @@ class StackBlockTest {
     void reports_missing_inputs_where_they_are_referenced() {
         StackFixture withoutFile = new StackFixture();
         withoutFile.resources();
-        assertThat(withoutFile.messages()).containsExactly("main.hcl:1:1: Cannot read file; File compose.yaml does not exist.");
+        assertThat(withoutFile.messages())
+                .containsExactly("main.hcl:1:1: Cannot read file; File compose.yaml does not exist.");
 
         StackFixture stack = StackFixture.of("""
                 services: { web: { build: . } }
@@ -233,7 +236,10 @@ class StackBlockTest {
 
         stack.resources();
 
-        assertThat(stack.messages()).singleElement().asString().startsWith("compose.yaml:2:13: Conflicting included definition;");
+        assertThat(stack.messages())
+                .singleElement()
+                .asString()
+                .startsWith("compose.yaml:2:13: Conflicting included definition;");
     }
 
     @Test
@@ -274,7 +280,8 @@ class StackBlockTest {
                         "options = {\"com.example\" = \"1\"}",
                         "subnet = \"10.1.0.0/24\"",
                         "x = \"1\"");
-        assertThat(ValuePrinter.print(resourceAt(resources, "network.backbone").spec())).contains("internal = true");
+        assertThat(ValuePrinter.print(resourceAt(resources, "network.backbone").spec()))
+                .contains("internal = true");
         assertThat(stack.messages())
                 .containsExactly(
                         "compose.yaml:4:5: Ignored in a swarm; \"networks.driver\": A bridge network is limited to one host. skep creates an overlay network instead.");

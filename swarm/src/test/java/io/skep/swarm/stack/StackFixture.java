@@ -56,7 +56,8 @@ public final class StackFixture {
     public List<Resource> resources() {
         SourceRange location = new SourceRange("main.hcl", SourcePosition.START, SourcePosition.START);
         return new StackBlock()
-                .resources(new EvaluatedBlock(address, body, new TreeMap<>(), new TreeSet<>(), location, diagnostics, files));
+                .resources(new EvaluatedBlock(
+                        address, body, new TreeMap<>(), new TreeSet<>(), location, diagnostics, files));
     }
 
     /** Returns the resources by address. */

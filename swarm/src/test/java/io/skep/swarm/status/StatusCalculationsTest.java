@@ -100,7 +100,8 @@ class StatusCalculationsTest {
 
     private static String counts(String mode, List<ObjectNode> tasks) {
         ObjectNode document = objects(mode).getFirst();
-        return TaskCounts.mode(document) + " " + TaskCounts.actualCount(document, tasks) + "/" + TaskCounts.desiredCount(document, tasks);
+        return TaskCounts.mode(document) + " " + TaskCounts.actualCount(document, tasks) + "/"
+                + TaskCounts.desiredCount(document, tasks);
     }
 
     private static List<ObjectNode> objects(String... texts) {

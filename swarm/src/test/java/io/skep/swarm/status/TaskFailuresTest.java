@@ -36,7 +36,8 @@ class TaskFailuresTest {
     void failures_before_an_update_do_not_count() {
         ObjectNode fixed = task(2, 2, "running");
         fixed.putObject("Spec").put("ForceUpdate", 1);
-        assertThat(failuresAt(3, task(0, 1, "failed"), task(1, 2, "failed"), fixed)).isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(3, task(0, 1, "failed"), task(1, 2, "failed"), fixed))
+                .isEqualTo(TaskFailures.NONE);
     }
 
     @Test
@@ -52,8 +53,9 @@ class TaskFailuresTest {
     }
 
     private static ObjectNode task(int created, int changed, String state) {
-        ObjectNode task =
-                EngineJson.object().put("Slot", 1).put("CreatedAt", minute(created).toString());
+        ObjectNode task = EngineJson.object()
+                .put("Slot", 1)
+                .put("CreatedAt", minute(created).toString());
         task.putObject("Status")
                 .put("State", state)
                 .put("Timestamp", minute(changed).toString())

@@ -51,7 +51,8 @@ class VolumeLifecycleTest {
 
     @Test
     void builds_the_create_request() {
-        assertThat(EngineJson.write(VolumeDocument.createRequest(DATA, FULL, Fleet.OWNERSHIP))).isEqualTo("""
+        assertThat(EngineJson.write(VolumeDocument.createRequest(DATA, FULL, Fleet.OWNERSHIP)))
+                .isEqualTo("""
                         {"Name":"data","Driver":"csi","DriverOpts":{"tier":"ssd"},"Labels":{"io.skep.topology":"shop",\
                         "io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001","io.skep.address":"volume.data",\
                         "team":"blue"},"ClusterVolumeSpec":{"Group":"fast","Availability":"pause","AccessMode":\
@@ -118,8 +119,9 @@ class VolumeLifecycleTest {
         EngineApi engine = new EngineApi("a", fleet.engine("a"));
         engine.post(
                 ApiPath.to("/services/create"),
-                EngineJson.parse("{\"Name\":\"user\",\"TaskTemplate\":{\"ContainerSpec\":{\"Mounts\":[{\"Type\":\"cluster\","
-                        + "\"Source\":\"data\",\"Target\":\"/data\"}]}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
+                EngineJson.parse(
+                        "{\"Name\":\"user\",\"TaskTemplate\":{\"ContainerSpec\":{\"Mounts\":[{\"Type\":\"cluster\","
+                                + "\"Source\":\"data\",\"Target\":\"/data\"}]}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
         engine.list(ApiPath.to("/tasks"));
         assertThatThrownBy(() -> engine.delete(ApiPath.to("/volumes", "data"))).hasMessageContaining("in use");
 
@@ -127,7 +129,8 @@ class VolumeLifecycleTest {
 
         assertThat(fleet.engine("a").writes())
                 .containsSubsequence("PUT /volumes/" + id(fleet), "DELETE /volumes/" + id(fleet));
-        assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Absent.class);
+        assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN)))
+                .isInstanceOf(Observed.Absent.class);
     }
 
     @Test
@@ -138,7 +141,8 @@ class VolumeLifecycleTest {
                         ApiPath.to("/volumes/create"),
                         EngineJson.parse("{\"Name\":\"data\",\"Driver\":\"csi\",\"ClusterVolumeSpec\":{}}"));
 
-        assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Foreign.class);
+        assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN)))
+                .isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.context.run(create(PLAIN)))
                 .hasMessageContaining("A volume named data already exists in the swarm: it was not created by skep");
         fleet.context.run(type.planSteps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
@@ -150,10 +154,12 @@ class VolumeLifecycleTest {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
         fleet.engine("a").speaks("1.41");
 
-        assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Absent.class);
+        assertThat(fleet.context.connectReadOnly(type, DATA, Optional.of(PLAIN)))
+                .isInstanceOf(Observed.Absent.class);
         assertThatThrownBy(() -> fleet.context.run(create(PLAIN)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("volume.data: driver requires Engine API 1.42, but this engine supports only 1.41");
+                .hasMessageContaining(
+                        "volume.data: driver requires Engine API 1.42, but this engine supports only 1.41");
         assertThat(fleet.engine("a").writes()).doesNotContain("POST /volumes/create");
     }
 

@@ -44,13 +44,15 @@ public final class ContextCreateCommand implements Callable<Integer> {
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
         TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
-        String topology =
-                skep.state().map(State::topology).orElseThrow(() -> new UserError("No state exists yet. Run `skep apply` first."));
+        String topology = skep.state()
+                .map(State::topology)
+                .orElseThrow(() -> new UserError("No state exists yet. Run `skep apply` first."));
         String contextName = name == null ? topology + "-" + engine.name() : name;
         TlsEngines.contexts(skep).create(contextName, engine);
         skep.context()
                 .out()
-                .println("Created Docker context \"" + contextName + "\". To use it, run:\n  docker context use " + contextName);
+                .println("Created Docker context \"" + contextName + "\". To use it, run:\n  docker context use "
+                        + contextName);
         return ExitCode.SUCCESS.number();
     }
 }

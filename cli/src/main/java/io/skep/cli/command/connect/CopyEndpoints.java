@@ -64,7 +64,8 @@ final class CopyEndpoints implements AutoCloseable {
     private HostFiles open(SelectedHost host) {
         try {
             Entries resolved = new DeferredValues(resolver, outputs)
-                    .reveal(new JumpResolver(outputs).resolve(host.resourceState().address()));
+                    .reveal(new JumpResolver(outputs)
+                            .resolve(host.resourceState().address()));
             Endpoint endpoint = Endpoint.fromOutputs(resolved)
                     .orElseThrow(() -> new UserError("Host " + host.name() + " has no address yet."));
             return connections.files(host.name(), endpoint, CONNECT_TIMEOUT);

@@ -64,10 +64,12 @@ public final class EnvCommand implements Callable<Integer> {
             TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
             out.println(syntax.set("DOCKER_TLS_VERIFY", "1"));
             out.println(syntax.set("DOCKER_HOST", engine.endpoint()));
-            out.println(syntax.set("DOCKER_CERT_PATH", engine.certificateDirectory().toString()));
+            out.println(
+                    syntax.set("DOCKER_CERT_PATH", engine.certificateDirectory().toString()));
             out.println(syntax.set("DOCKER_MACHINE_NAME", engine.name()));
         }
-        out.println(syntax.usageHint(skep.invocation() + " env" + (unset ? " -unset" : host == null ? "" : " " + host)));
+        out.println(
+                syntax.usageHint(skep.invocation() + " env" + (unset ? " -unset" : host == null ? "" : " " + host)));
         return ExitCode.SUCCESS.number();
     }
 
@@ -75,6 +77,7 @@ public final class EnvCommand implements Callable<Integer> {
         return shell == null
                 ? ShellSyntax.detect(skep.context().environment())
                 : ShellSyntax.fromName(shell)
-                        .orElseThrow(() -> new UserError("Unsupported shell \"" + shell + "\". Supported shells: " + String.join(", ", ShellSyntax.names()) + "."));
+                        .orElseThrow(() -> new UserError("Unsupported shell \"" + shell + "\". Supported shells: "
+                                + String.join(", ", ShellSyntax.names()) + "."));
     }
 }

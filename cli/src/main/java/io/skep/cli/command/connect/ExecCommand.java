@@ -65,18 +65,21 @@ public final class ExecCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (service != null && (all || hostNames.size() > 1)) {
-            throw new UserError("-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
+            throw new UserError(
+                    "-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
         }
         if (service == null && all == !hostNames.isEmpty()) {
-            throw new UserError(
-                    "Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
+            throw new UserError("Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
         return SwarmQuery.run(
-                options, (session, access) -> service == null ? runOnHosts(session, access) : runInTask(session, access, service));
+                options,
+                (session, access) ->
+                        service == null ? runOnHosts(session, access) : runInTask(session, access, service));
     }
 
     private SortedSet<Address> selectHosts(HostAccess access) {
-        SortedSet<Address> allHosts = new TreeSet<>(access.readContext().outputs("host").keySet());
+        SortedSet<Address> allHosts =
+                new TreeSet<>(access.readContext().outputs("host").keySet());
         if (all) {
             return allHosts;
         }
@@ -85,7 +88,8 @@ public final class ExecCommand implements Callable<Integer> {
 
     private ExitCode runOnHosts(CommandSession session, HostAccess access) throws InterruptedException {
         ExecReporter reporter = ExecReporter.of(session, options.output());
-        List<ParallelExec.Result> results = new ParallelExec(access, options.planning().parallelism())
+        List<ParallelExec.Result> results = new ParallelExec(
+                        access, options.planning().parallelism())
                 .run(
                         selectHosts(access),
                         Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT),
@@ -94,10 +98,12 @@ public final class ExecCommand implements Callable<Integer> {
         return results.stream().allMatch(ParallelExec.Result::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
-    private ExitCode runInTask(CommandSession session, HostAccess access, String serviceName) throws RemoteException, InterruptedException {
+    private ExitCode runInTask(CommandSession session, HostAccess access, String serviceName)
+            throws RemoteException, InterruptedException {
         TaskInfo task = findTask(access, serviceName);
         Address host = task.host()
-                .orElseThrow(() -> new UserError("Task " + task.name() + " runs on node " + task.node() + ", which skep does not manage and cannot connect to."));
+                .orElseThrow(() -> new UserError("Task " + task.name() + " runs on node " + task.node()
+                        + ", which skep does not manage and cannot connect to."));
         EngineApi engine = HostEngines.api(access.connect(host), host);
         ExecReporter reporter = ExecReporter.of(session, options.output());
         reporter.reportLocation(task.name() + " on " + host.label());
@@ -112,14 +118,18 @@ public final class ExecCommand implements Callable<Integer> {
         TaskListing listing = TaskListing.read(access.readContext())
                 .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
         String name = TaskFilter.findService(listing.services(), serviceName)
-                .orElseThrow(() -> new UserError(
-                        "Service " + serviceName + " does not exist. Available services: " + String.join(", ", listing.services()) + "."));
+                .orElseThrow(() -> new UserError("Service " + serviceName + " does not exist. Available services: "
+                        + String.join(", ", listing.services()) + "."));
         SortedSet<Address> hostFilter = hostNames.isEmpty() ? new TreeSet<>() : selectHosts(access);
         return new TaskFilter(new TreeSet<>(List.of(name)), hostFilter)
                 .apply(listing.tasks()).stream()
                         .filter(TaskInfo::isRunning)
                         .filter(task -> !task.containerId().isEmpty())
                         .findFirst()
-                        .orElseThrow(() -> new UserError("Service " + name + " has no running task" + (hostFilter.isEmpty() ? "" : " on " + hostFilter.first().label()) + ". Run `skep ps " + name + "` to see why."));
+                        .orElseThrow(() -> new UserError("Service " + name + " has no running task"
+                                + (hostFilter.isEmpty()
+                                        ? ""
+                                        : " on " + hostFilter.first().label()) + ". Run `skep ps " + name
+                                + "` to see why."));
     }
 }

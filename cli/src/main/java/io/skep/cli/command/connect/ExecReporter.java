@@ -17,7 +17,9 @@ interface ExecReporter {
     /** Returns the reporter for the selected output format. */
     static ExecReporter of(CommandSession session, OutputOptions outputOptions) {
         CommandContext context = session.skep().context();
-        return outputOptions.json() ? new JsonOutput(context.out()) : new HumanOutput(context.out(), context.err(), context.dataOut());
+        return outputOptions.json()
+                ? new JsonOutput(context.out())
+                : new HumanOutput(context.out(), context.err(), context.dataOut());
     }
 
     /** Prints an output line from one of several hosts. */
@@ -63,7 +65,8 @@ interface ExecReporter {
         public void reportResult(List<ParallelExec.Result> results) {
             List<ParallelExec.Result> failed =
                     results.stream().filter(each -> !each.isSuccess()).toList();
-            err.println("Succeeded on " + (results.size() - failed.size()) + " of " + results.size() + (results.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
+            err.println("Succeeded on " + (results.size() - failed.size()) + " of " + results.size()
+                    + (results.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
             failed.forEach(each -> err.println("  " + each.host().label() + ": " + each.describe()));
             err.flush();
         }
@@ -109,7 +112,10 @@ interface ExecReporter {
 
         @Override
         public void reportResult(String location, int exitCode) {
-            emit(JsonWriter.object().with("type", "ended").with("place", location).with("exit", exitCode));
+            emit(JsonWriter.object()
+                    .with("type", "ended")
+                    .with("place", location)
+                    .with("exit", exitCode));
         }
 
         private synchronized void emit(JsonWriter.Fields fields) {

@@ -54,7 +54,8 @@ public final class ScpCommand implements Callable<Integer> {
         List<CopyLocation> locations = paths.stream().map(CopyLocation::parse).toList();
         State state = session.store()
                 .load()
-                .orElseThrow(() -> new UserError("No state exists yet, so no hosts are known. Run `" + session.skep().invocation() + " apply` to create or import the topology's hosts."));
+                .orElseThrow(() -> new UserError("No state exists yet, so no hosts are known. Run `"
+                        + session.skep().invocation() + " apply` to create or import the topology's hosts."));
         Function<Address, Entries> outputs = address -> state.resource(address)
                 .map(ResourceState::outputs)
                 .map(new LocalPaths(session.skep().directory())::resolve)
@@ -65,7 +66,8 @@ public final class ScpCommand implements Callable<Integer> {
                 session.skep().context().pace()::now);
         try (CopyEndpoints endpoints = new CopyEndpoints(
                 state, outputs, loaded.resolver(), new LocalFileTree(Path.of("").toAbsolutePath()))) {
-            new FileCopier(endpoints::treeFor, recursive, progress).copy(locations.subList(0, locations.size() - 1), locations.getLast());
+            new FileCopier(endpoints::treeFor, recursive, progress)
+                    .copy(locations.subList(0, locations.size() - 1), locations.getLast());
         }
         return ExitCode.SUCCESS;
     }

@@ -31,7 +31,8 @@ public final class AuditCommand implements Callable<Integer> {
         return options.run(session -> session.withTopology((topology, loaded) -> audit(session, topology, loaded)));
     }
 
-    private ExitCode audit(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+    private ExitCode audit(CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
         AuditView view = new AuditView(HostAudits.run(session, topology, loaded), failedOnly);
         session.skep().context().out().println(options.output().json() ? view.json() : view.text());
         return view.passes() ? ExitCode.SUCCESS : ExitCode.FAILED;

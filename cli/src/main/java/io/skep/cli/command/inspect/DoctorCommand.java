@@ -32,7 +32,8 @@ public final class DoctorCommand implements Callable<Integer> {
         return options.run(session -> session.withTopology((topology, loaded) -> diagnose(session, topology, loaded)));
     }
 
-    private ExitCode diagnose(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+    private ExitCode diagnose(CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
         DoctorRun run = DoctorRun.run(session, topology, loaded, !noPorts);
         boolean json = options.output().json();
         session.skep()

@@ -38,7 +38,8 @@ import java.util.stream.Collectors;
 record DoctorRun(DoctorView view) {
 
     /** Inspects every existing host, then probes the ports between the hosts if requested. */
-    static DoctorRun run(CommandSession session, Topology topology, LoadedTopology loaded, boolean probePorts) throws InterruptedException {
+    static DoctorRun run(CommandSession session, Topology topology, LoadedTopology loaded, boolean probePorts)
+            throws InterruptedException {
         RefreshedHosts hosts = RefreshedHosts.refresh(session, topology, loaded);
         ReadContext context = hosts.context();
         HostRequirements requirements = new HostRequirements(topology.resources());
@@ -54,7 +55,8 @@ record DoctorRun(DoctorView view) {
             }
             try {
                 ReadOnlyConnection connection = context.connectReadOnly(host);
-                HostInspection inspection = HostInspector.inspect(connection, session.skep().context().pace()::now);
+                HostInspection inspection = HostInspector.inspect(
+                        connection, session.skep().context().pace()::now);
                 inspections.put(name, inspection);
                 findings.addAll(checks.of(name, inspection));
                 Optional<Resource> engine =
@@ -70,7 +72,8 @@ record DoctorRun(DoctorView view) {
                     legacy.addAll(hostLegacy);
                     checkUnmanagedLegacySwarm(name, hostLegacy).ifPresent(findings::add);
                 }
-                endpoints.add(ProbeEndpoint.of(name, connection, inspection, context.outputs(host), requirements.isManager(host)));
+                endpoints.add(ProbeEndpoint.of(
+                        name, connection, inspection, context.outputs(host), requirements.isManager(host)));
             } catch (RemoteException e) {
                 findings.add(new Finding(
                         true,
@@ -91,7 +94,8 @@ record DoctorRun(DoctorView view) {
         findings.addAll(checks.compareHosts(inspections));
         List<SwarmPort> requiredPorts = requirements.ports();
         List<PortProbeResult> probes = probePorts && endpoints.size() > 1
-                ? PortProbe.probeAll(endpoints, requiredPorts, UUID.randomUUID().toString().substring(0, 8))
+                ? PortProbe.probeAll(
+                        endpoints, requiredPorts, UUID.randomUUID().toString().substring(0, 8))
                 : List.of();
         probes.forEach(probe -> probe.finding().ifPresent(findings::add));
         return new DoctorRun(new DoctorView(inspections, requiredPorts, probes, findings, legacy));
@@ -113,7 +117,8 @@ record DoctorRun(DoctorView view) {
                                 false,
                                 "legacy",
                                 name,
-                                "the host is in a legacy swarm that skep did not create: " + String.join(", ", unmanaged),
+                                "the host is in a legacy swarm that skep did not create: "
+                                        + String.join(", ", unmanaged),
                                 "Import it with `skep adopt`, then replace legacy_swarm with swarm { role } to migrate it to swarm mode"));
     }
 }

@@ -29,7 +29,8 @@ final class HostAudits {
 
     private HostAudits() {}
 
-    static List<HostResult> run(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+    static List<HostResult> run(CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
         RefreshedHosts hosts = RefreshedHosts.refresh(session, topology, loaded);
         List<Callable<HostResult>> tasks = new ArrayList<>();
         for (Address host : hosts.hosts()) {
@@ -54,10 +55,12 @@ final class HostAudits {
         return results;
     }
 
-    private static HostResult auditHost(ReadContext context, Address host, Entries engineSpec) throws InterruptedException {
+    private static HostResult auditHost(ReadContext context, Address host, Entries engineSpec)
+            throws InterruptedException {
         String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
         try {
-            return new HostResult(name, Optional.of(HostAudit.of(AuditProbe.collect(context.connectReadOnly(host)), engineSpec)), "");
+            return new HostResult(
+                    name, Optional.of(HostAudit.of(AuditProbe.collect(context.connectReadOnly(host)), engineSpec)), "");
         } catch (RemoteException | UserError e) {
             return new HostResult(name, Optional.empty(), String.valueOf(e.getMessage()));
         }

@@ -64,7 +64,8 @@ public final class LogsCommand implements Callable<Integer> {
 
     private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
         Pace pace = session.skep().context().pace();
-        Optional<Instant> start = Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, pace.now()));
+        Optional<Instant> start =
+                Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, pace.now()));
         String name = service.startsWith("service.") ? ObjectNames.dockerName(Address.parse(service)) : service;
         String tailLimit = tail == null ? "all" : tail.toString();
         PrintWriter out = session.skep().context().out();

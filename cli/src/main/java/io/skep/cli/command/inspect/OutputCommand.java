@@ -66,24 +66,31 @@ public final class OutputCommand implements Callable<Integer> {
     private void print(String outputName, Value value) {
         if ((raw || json) && value instanceof Value.Masked) {
             throw new UserError(
-                    "Output \"" + outputName + "\" is sensitive, so its value is not stored. To compute it, run" + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
+                    "Output \"" + outputName + "\" is sensitive, so its value is not stored. To compute it, run"
+                            + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
         }
         if (raw) {
             skep.context()
                     .dataOut()
                     .print(Values.textOf(new Entries(new TreeMap<>()).with(outputName, value), outputName)
-                            .orElseThrow(() ->
-                                    new UserError("Output \"" + outputName + "\" is not a string, number or bool." + " For a list or map, run `skep output -json " + outputName + "`.")));
+                            .orElseThrow(
+                                    () -> new UserError("Output \"" + outputName + "\" is not a string, number or bool."
+                                            + " For a list or map, run `skep output -json " + outputName + "`.")));
             skep.context().out().flush();
         } else {
-            skep.context().out().println(json ? JsonWriter.toJson(PlanJsonValues.known(value)) : OutputView.renderValue(value));
+            skep.context()
+                    .out()
+                    .println(json ? JsonWriter.toJson(PlanJsonValues.known(value)) : OutputView.renderValue(value));
         }
     }
 
     private static Value find(String outputName, SortedMap<String, Value> outputs) {
         Value value = outputs.get(outputName);
         if (value == null) {
-            throw new UserError("Output \"" + outputName + "\" not found." + NameSuggester.closest(outputName, outputs.keySet()).map(suggestion -> " Did you mean \"" + suggestion + "\"?").orElse(" Run `skep output` to see all outputs."));
+            throw new UserError("Output \"" + outputName + "\" not found."
+                    + NameSuggester.closest(outputName, outputs.keySet())
+                            .map(suggestion -> " Did you mean \"" + suggestion + "\"?")
+                            .orElse(" Run `skep output` to see all outputs."));
         }
         return value;
     }

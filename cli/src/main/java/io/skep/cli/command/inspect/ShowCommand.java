@@ -77,7 +77,9 @@ public final class ShowCommand implements Callable<Integer> {
     private String renderPlan(Path planFile, Optional<State> state) {
         Components components = skep.context().components().get();
         Plan plan = PlanFile.read(
-                skep.directory().resolve(planFile), components.types(), skep.backend().encryption());
+                skep.directory().resolve(planFile),
+                components.types(),
+                skep.backend().encryption());
         Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
         Optional<State> prior = sameLineage.filter(current -> current.serial() == plan.serial());
         // Hosts that the plan does not touch cost the same after it is applied, so any state of the same lineage will

@@ -54,11 +54,13 @@ public final class StatusCommand implements Callable<Integer> {
             print(
                     options.output().json()
                             ? JsonWriter.toJson(StatusJson.empty())
-                            : "No resources are in the state. Run `" + session.skep().invocation() + " apply` to create the topology's resources.");
+                            : "No resources are in the state. Run `"
+                                    + session.skep().invocation() + " apply` to create the topology's resources.");
             return ExitCode.SUCCESS;
         }
-        RefreshResult refresh =
-                new RefreshOperation(session.operationContext(loaded.resolver(), session.reporter().display())).run(state.get());
+        RefreshResult refresh = new RefreshOperation(session.operationContext(
+                        loaded.resolver(), session.reporter().display()))
+                .run(state.get());
         Optional<SwarmStatus> swarm = Optional.empty();
         Optional<String> swarmError = Optional.empty();
         try {
@@ -73,7 +75,8 @@ public final class StatusCommand implements Callable<Integer> {
         String text = status.render(swarm, swarmError, new LegacySwarmView(legacy));
         print(
                 options.output().json()
-                        ? JsonWriter.toJson(StatusJson.of(state.get(), refresh, swarm, swarmError, legacy, status.problems()))
+                        ? JsonWriter.toJson(
+                                StatusJson.of(state.get(), refresh, swarm, swarmError, legacy, status.problems()))
                         : text);
         return swarmError.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }

@@ -38,6 +38,7 @@ final class TimeArgument {
     }
 
     private static String errorMessage(String option, String value) {
-        return "Invalid value " + option + "=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d," + " or a timestamp, such as 2026-01-31T12:00:00Z.";
+        return "Invalid value " + option + "=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d,"
+                + " or a timestamp, such as 2026-01-31T12:00:00Z.";
     }
 }

@@ -38,11 +38,12 @@ public final class ActivateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session ->
-                session.withTopology((topology, loaded) -> activate(session, topology, new SwarmOperationRunner(session, loaded))));
+        return options.run(session -> session.withTopology(
+                (topology, loaded) -> activate(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode activate(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+    private ExitCode activate(CommandSession session, Topology topology, SwarmOperationRunner runner)
+            throws InterruptedException {
         Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
@@ -52,13 +53,17 @@ public final class ActivateCommand implements Callable<Integer> {
             DrainOperations operations = DrainOperations.of(context, HostSelection.resolve(context, hosts));
             List<Address> nodes = operations.nodesToChange("active", context);
             if (nodes.isEmpty()) {
-                runner.print(DrainCommand.subjectWithVerb(operations.selected().keySet()) + " already active. Nothing to do.");
+                runner.print(DrainCommand.subjectWithVerb(operations.selected().keySet())
+                        + " already active. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
             Optional<ExitCode> failure = runner.execute(
-                    DrainOperations.activateSteps(nodes), session.skep().invocation() + " activate " + DrainCommand.shellQuote(hosts));
+                    DrainOperations.activateSteps(nodes),
+                    session.skep().invocation() + " activate " + DrainCommand.shellQuote(hosts));
             if (failure.isEmpty()) {
-                runner.print("\n" + DrainCommand.subjectWithVerb(nodes) + " active again." + driftNote(topology, nodes) + " To redistribute the running tasks, run `" + session.skep().invocation() + " rebalance`.");
+                runner.print("\n" + DrainCommand.subjectWithVerb(nodes) + " active again." + driftNote(topology, nodes)
+                        + " To redistribute the running tasks, run `"
+                        + session.skep().invocation() + " rebalance`.");
             }
             return failure.orElse(ExitCode.SUCCESS);
         } catch (RemoteException e) {
@@ -78,6 +83,7 @@ public final class ActivateCommand implements Callable<Integer> {
                 .toList();
         return drifted.isEmpty()
                 ? ""
-                : " The topology sets a different availability for " + String.join(", ", drifted) + ", so the next plan will show a change.";
+                : " The topology sets a different availability for " + String.join(", ", drifted)
+                        + ", so the next plan will show a change.";
     }
 }

@@ -60,11 +60,12 @@ public final class DrainCommand implements Callable<Integer> {
         if (surge != null && !SURGE_MODES.contains(surge)) {
             throw new UserError("Invalid value -surge=" + surge + ": expected start-first, all or none.");
         }
-        return options.run(
-                session -> session.withTopology((topology, loaded) -> drain(session, topology, new SwarmOperationRunner(session, loaded))));
+        return options.run(session -> session.withTopology(
+                (topology, loaded) -> drain(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode drain(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+    private ExitCode drain(CommandSession session, Topology topology, SwarmOperationRunner runner)
+            throws InterruptedException {
         Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
             return ExitCode.FAILED;
@@ -78,12 +79,14 @@ public final class DrainCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             if (!operations.refusals().isEmpty() && !force) {
-                runner.refuse("Nothing was drained: " + String.join("; ", operations.refusals()) + ". To drain anyway, run the command again with -force");
+                runner.refuse("Nothing was drained: " + String.join("; ", operations.refusals())
+                        + ". To drain anyway, run the command again with -force");
                 return ExitCode.REFUSED;
             }
             runner.warn(operations.warnings());
             String surgeMode = surge == null ? DrainOperations.surge(spec(topology, Cluster.ADDRESS)) : surge;
-            Optional<ExitCode> failure = runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), commandLine(session));
+            Optional<ExitCode> failure =
+                    runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), commandLine(session));
             if (failure.isEmpty()) {
                 runner.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(session, topology, nodes));
             }
@@ -105,7 +108,9 @@ public final class DrainCommand implements Callable<Integer> {
                         .isPresent());
         return matchesTopology
                 ? " This matches the topology."
-                : " The next apply will reactivate drained hosts. To keep them drained, set availability =" + " \"drain\" in the topology. To reactivate them now, run: " + session.skep().invocation() + " activate " + shellQuote(hosts);
+                : " The next apply will reactivate drained hosts. To keep them drained, set availability ="
+                        + " \"drain\" in the topology. To reactivate them now, run: "
+                        + session.skep().invocation() + " activate " + shellQuote(hosts);
     }
 
     static Entries spec(Topology topology, Address address) {

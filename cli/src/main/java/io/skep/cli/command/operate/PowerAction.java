@@ -38,11 +38,16 @@ enum PowerAction {
 
     /** Runs the action and returns the exit code. */
     int run(SessionOptions options, PowerOptions power) throws Exception {
-        return options.run(session -> session.withTopology(
-                (topology, loaded) -> execute(session, options.output(), power, topology, new SwarmOperationRunner(session, loaded))));
+        return options.run(session -> session.withTopology((topology, loaded) ->
+                execute(session, options.output(), power, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    private ExitCode execute(CommandSession session, OutputOptions outputOptions, PowerOptions power, Topology topology, SwarmOperationRunner runner)
+    private ExitCode execute(
+            CommandSession session,
+            OutputOptions outputOptions,
+            PowerOptions power,
+            Topology topology,
+            SwarmOperationRunner runner)
             throws InterruptedException {
         Optional<State> state = runner.loadState();
         if (state.isEmpty()) {
@@ -63,7 +68,8 @@ enum PowerAction {
         }
         Optional<ExitCode> failure = runner.execute(planned.steps(), commandLine);
         if (failure.isEmpty()) {
-            runner.print("\n" + DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "." + nextStepHint(session, power));
+            runner.print("\n" + DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "."
+                    + nextStepHint(session, power));
         }
         return failure.orElse(ExitCode.SUCCESS);
     }
@@ -80,24 +86,30 @@ enum PowerAction {
             };
         } catch (RemoteException e) {
             throw new UserError(
-                    "Nothing was changed: " + e.getMessage() + ". To power on stopped hosts, run `skep start`. To power off all hosts, run `skep stop -all`.",
+                    "Nothing was changed: " + e.getMessage()
+                            + ". To power on stopped hosts, run `skep start`. To power off all hosts, run `skep stop -all`.",
                     e);
         }
     }
 
-    private boolean confirm(CommandSession session, OutputOptions outputOptions, SortedSet<Address> hosts, String commandLine) {
+    private boolean confirm(
+            CommandSession session, OutputOptions outputOptions, SortedSet<Address> hosts, String commandLine) {
         if (!outputOptions.canPrompt()) {
-            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + commandLine);
+            throw new UserError(
+                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
+                            + commandLine);
         }
         String names = hosts.stream().map(Address::label).collect(Collectors.joining(", "));
-        return ConfirmationPrompt.yes(session.skep().context(), "\n" + names + " will be " + pastParticiple + ". Continue?")
+        return ConfirmationPrompt.yes(
+                        session.skep().context(), "\n" + names + " will be " + pastParticiple + ". Continue?")
                 .confirm(commandLine);
     }
 
     private String nextStepHint(CommandSession session, PowerOptions power) {
         return switch (this) {
             case STOP, KILL, SAVE ->
-                " The next apply will start stopped hosts again. To start them yourself, run: " + session.skep().invocation() + " start " + power.toArguments();
+                " The next apply will start stopped hosts again. To start them yourself, run: "
+                        + session.skep().invocation() + " start " + power.toArguments();
             case START, RESTART -> "";
         };
     }

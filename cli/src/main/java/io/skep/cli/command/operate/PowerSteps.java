@@ -142,7 +142,8 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
      */
     private List<Address> sortByIpAddress(Collection<Address> hosts) {
         return hosts.stream()
-                .sorted(Comparator.comparingInt((Address host) -> privateAddress(host).length())
+                .sorted(Comparator.comparingInt(
+                                (Address host) -> privateAddress(host).length())
                         .thenComparing(this::privateAddress))
                 .toList();
     }

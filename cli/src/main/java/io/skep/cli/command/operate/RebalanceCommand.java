@@ -43,7 +43,8 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> rebalance(session, new SwarmOperationRunner(session, loaded))));
+        return options.run(session ->
+                session.withTopology((_, loaded) -> rebalance(session, new SwarmOperationRunner(session, loaded))));
     }
 
     private ExitCode rebalance(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
@@ -61,15 +62,16 @@ public final class RebalanceCommand implements Callable<Integer> {
         if (operation.uneven().isEmpty()) {
             return ExitCode.SUCCESS;
         }
-        String commandLine =
-                session.skep().invocation() + " rebalance" + (services.isEmpty() ? "" : " " + DrainCommand.shellQuote(services));
+        String commandLine = session.skep().invocation() + " rebalance"
+                + (services.isEmpty() ? "" : " " + DrainCommand.shellQuote(services));
         if (!autoApprove && !confirm(session, commandLine + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         Optional<ExitCode> failure = runner.execute(operation.steps(state.get()), commandLine);
         if (failure.isEmpty()) {
-            runner.print("\nRebalanced " + operation.uneven().size() + (operation.uneven().size() == 1 ? " service." : " services."));
+            runner.print("\nRebalanced " + operation.uneven().size()
+                    + (operation.uneven().size() == 1 ? " service." : " services."));
         }
         return failure.orElse(ExitCode.SUCCESS);
     }
@@ -84,7 +86,9 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     private boolean confirm(CommandSession session, String commandLine) {
         if (!options.output().canPrompt()) {
-            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + commandLine);
+            throw new UserError(
+                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
+                            + commandLine);
         }
         return ConfirmationPrompt.yes(session.skep().context(), "\nRebalance these services?")
                 .confirm(commandLine);

@@ -53,13 +53,16 @@ public final class SwarmBackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, project) -> backUp(session, new SwarmOperationRunner(session, project))));
+        return options.run(session ->
+                session.withTopology((_, project) -> backUp(session, new SwarmOperationRunner(session, project))));
     }
 
     private ExitCode backUp(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
         StateEncryption encryption = session.backend().encryption();
         if (!encryption.isEnabled()) {
-            throw new UserError("A backup contains the swarm's keys and secrets, so it must be encrypted. Set SKEP_STATE_PASSPHRASE," + " or configure a key in the topology. See docs/guides/state.md.");
+            throw new UserError(
+                    "A backup contains the swarm's keys and secrets, so it must be encrypted. Set SKEP_STATE_PASSPHRASE,"
+                            + " or configure a key in the topology. See docs/guides/state.md.");
         }
         if (outputFile != null) {
             BackupFile.requireAbsent(session.skep().directory().resolve(outputFile));
@@ -69,13 +72,15 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             return ExitCode.FAILED;
         }
         try {
-            BackupSource source =
-                    BackupSource.select(runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
+            BackupSource source = BackupSource.select(
+                    runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
             source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
             rejectSimulatedHost(state.get(), source.address().as("host"));
             String commandLine = commandLine(session);
             Optional<ExitCode> failure = runner.execute(
-                    RecoveryOperations.backupSteps(source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss), commandLine);
+                    RecoveryOperations.backupSteps(
+                            source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss),
+                    commandLine);
             if (failure.isPresent()) {
                 runner.print(leftoverArchiveWarning(source));
                 return failure.get();
@@ -105,16 +110,25 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     }
 
     private static String leftoverArchiveWarning(BackupSource source) {
-        return "The archive " + RecoveryOperations.backupArchivePath(source.dataRoot()) + " may still be on " + source.address().label() + ". It contains the swarm's keys. Delete it, or back up that manager again to remove it.";
+        return "The archive " + RecoveryOperations.backupArchivePath(source.dataRoot()) + " may still be on "
+                + source.address().label()
+                + ". It contains the swarm's keys. Delete it, or back up that manager again to remove it.";
     }
 
-    private ExitCode downloadBackup(CommandSession session, SwarmOperationRunner runner, BackupSource source, StateEncryption encryption, String commandLine)
+    private ExitCode downloadBackup(
+            CommandSession session,
+            SwarmOperationRunner runner,
+            BackupSource source,
+            StateEncryption encryption,
+            String commandLine)
             throws RemoteException, InterruptedException {
         State state = session.store().load().orElseThrow();
         RefreshResult refreshResult = runner.refresh(state);
         Address address = source.address();
         Path file = outputFile == null
-                ? session.dataDirectory().resolve("backups").resolve(state.topology() + "-" + runner.timestamp() + ".backup")
+                ? session.dataDirectory()
+                        .resolve("backups")
+                        .resolve(state.topology() + "-" + runner.timestamp() + ".backup")
                 : session.skep().directory().resolve(outputFile);
         int bytes;
         try {
@@ -125,10 +139,11 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         }
         Optional<ExitCode> failure = runner.execute(RecoveryOperations.backupCleanupSteps(address), commandLine);
         failure.ifPresent(_ -> runner.print(leftoverArchiveWarning(source)));
-        runner.print("\nSaved a backup of swarm " + source.metadata().clusterId() + " (" + bytes / 1024 + " kB, encrypted and verified): " + session.skep().displayPath(file));
+        runner.print("\nSaved a backup of swarm " + source.metadata().clusterId() + " (" + bytes / 1024
+                + " kB, encrypted and verified): " + session.skep().displayPath(file));
         if (source.metadata().autolocked()) {
-            runner.print(
-                    "The swarm is autolocked, so `skep swarm restore` cannot restore this backup." + " See docs/guides/disaster-recovery.md.");
+            runner.print("The swarm is autolocked, so `skep swarm restore` cannot restore this backup."
+                    + " See docs/guides/disaster-recovery.md.");
         }
         return failure.orElse(ExitCode.SUCCESS);
     }

@@ -47,8 +47,8 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) ->
-                recover(new SwarmOperationRunner(session, loaded), session.skep().invocation())));
+        return options.run(session -> session.withTopology((_, loaded) -> recover(
+                new SwarmOperationRunner(session, loaded), session.skep().invocation())));
     }
 
     private ExitCode recover(SwarmOperationRunner runner, String program) throws InterruptedException {
@@ -65,13 +65,18 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                         runner.print("The swarm has a leader and a quorum. There is nothing to recover.");
                         yield ExitCode.SUCCESS;
                     }
-                    runner.print("A recovery was interrupted after " + reached.engine().host() + " became the only manager. These node entries" + " still have to be removed: " + String.join(", ", unfinished.get().staleManagers()) + ".");
+                    runner.print("A recovery was interrupted after "
+                            + reached.engine().host() + " became the only manager. These node entries"
+                            + " still have to be removed: "
+                            + String.join(", ", unfinished.get().staleManagers()) + ".");
                     yield confirm(runner, state.get(), program)
                             ? execute(runner, state.get(), unfinished.get().host(), program)
                             : ExitCode.REFUSED;
                 }
                 case Managers.SearchResult.NoSwarm() -> {
-                    runner.print("The swarm cannot be recovered, because none of its managers remains. If you have a backup, create" + " the hosts and run `" + program + " swarm restore FILE -host=NAME`.");
+                    runner.print(
+                            "The swarm cannot be recovered, because none of its managers remains. If you have a backup, create"
+                                    + " the hosts and run `" + program + " swarm restore FILE -host=NAME`.");
                     yield ExitCode.FAILED;
                 }
                 case Managers.SearchResult.Unavailable(String reason, Optional<LeaderlessSwarm> leaderless) -> {
@@ -94,13 +99,15 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
 
     private boolean confirm(SwarmOperationRunner runner, State state, String program) {
         if (!disaster) {
-            runner.print("Nothing was changed. If the other managers are permanently lost, run `" + program + DISASTER_ARGS + "`.");
+            runner.print("Nothing was changed. If the other managers are permanently lost, run `" + program
+                    + DISASTER_ARGS + "`.");
             return false;
         }
         if (autoApprove) {
             return true;
         }
-        ConfirmationPrompt prompt = ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
+        ConfirmationPrompt prompt =
+                ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
         boolean confirmed = options.output().canPrompt() && prompt.confirm(program + DISASTER_ARGS + " -auto-approve");
         if (!confirmed) {
             runner.print("Canceled. Nothing was changed.");
@@ -113,14 +120,25 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         List<Step> steps = RecoveryOperations.recoverySteps(state, host, runner.timestamp());
         Optional<ExitCode> failure = runner.execute(steps, program + DISASTER_ARGS);
         if (failure.isEmpty()) {
-            runner.print("\nThe swarm now runs with one manager. To restore the other managers, run `" + program + " apply`.");
+            runner.print("\nThe swarm now runs with one manager. To restore the other managers, run `" + program
+                    + " apply`.");
         }
         return failure.orElse(ExitCode.SUCCESS);
     }
 
     private static String describeRecovery(LeaderlessSwarm leaderless, SurvivingManagers survivors) {
         String survivor = survivors.best().label();
-        return toSentence(leaderless.describe()) + "\n\n" + "Raft log positions of the reachable managers:\n" + survivors.positionDescriptions().stream().map(each -> "  " + each + "\n").collect(Collectors.joining()) + "\nskep will perform the following actions:\n" + "  1. Back up the Raft log, certificates and keys on " + survivor + ", next to the originals.\n" + "  2. Make " + survivor + " the only manager, with the services, networks, secrets and nodes" + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n" + "\nChanges that the other managers accepted but did not replicate to " + survivor + " will be lost.\n" + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n" + "Running tasks keep running. Tasks of lost hosts are rescheduled on other nodes.";
+        return toSentence(leaderless.describe()) + "\n\n" + "Raft log positions of the reachable managers:\n"
+                + survivors.positionDescriptions().stream()
+                        .map(each -> "  " + each + "\n")
+                        .collect(Collectors.joining())
+                + "\nskep will perform the following actions:\n"
+                + "  1. Back up the Raft log, certificates and keys on " + survivor + ", next to the originals.\n"
+                + "  2. Make " + survivor + " the only manager, with the services, networks, secrets and nodes"
+                + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n"
+                + "\nChanges that the other managers accepted but did not replicate to " + survivor + " will be lost.\n"
+                + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n"
+                + "Running tasks keep running. Tasks of lost hosts are rescheduled on other nodes.";
     }
 
     private static String toSentence(String message) {

@@ -57,7 +57,8 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, project) -> restore(session, new SwarmOperationRunner(session, project))));
+        return options.run(session ->
+                session.withTopology((_, project) -> restore(session, new SwarmOperationRunner(session, project))));
     }
 
     private ExitCode restore(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
@@ -75,23 +76,30 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             HostLookup.find(refreshResult.context().outputs("host").keySet(), String.valueOf(host))
                     .ifPresent(hostAddress -> SwarmBackupCommand.rejectSimulatedHost(state.get(), hostAddress));
             RestoreTarget destination = RestoreTarget.resolve(
-                    refreshResult.context(), String.valueOf(host), backup.metadata().sha256());
+                    refreshResult.context(),
+                    String.valueOf(host),
+                    backup.metadata().sha256());
             runner.print(describeRestore(backup.metadata(), destination.host()));
             if (!confirm(runner, state.get(), commandLine)) {
                 return ExitCode.REFUSED;
             }
             if (!destination.unpacked()) {
-                runner
-                        .fileUploader(refreshResult)
-                        .upload(destination.host(), backup.archive(), RecoveryOperations.restoreArchivePath(destination.dataRoot()));
+                runner.fileUploader(refreshResult)
+                        .upload(
+                                destination.host(),
+                                backup.archive(),
+                                RecoveryOperations.restoreArchivePath(destination.dataRoot()));
             }
-            List<Step> steps =
-                    RecoveryOperations.restoreSteps(state.get(), destination.host(), backup.metadata(), runner.timestamp());
+            List<Step> steps = RecoveryOperations.restoreSteps(
+                    state.get(), destination.host(), backup.metadata(), runner.timestamp());
             Optional<ExitCode> failure = runner.execute(steps, commandLine);
             if (failure.isEmpty()) {
-                runner.print("\nRestored the swarm from the backup, with one node. Run `" + session.skep().invocation() + " apply` to join the other nodes.");
+                runner.print("\nRestored the swarm from the backup, with one node. Run `"
+                        + session.skep().invocation() + " apply` to join the other nodes.");
             }
-            failure.ifPresent(_ -> runner.print("The archive " + RecoveryOperations.restoreArchivePath(destination.dataRoot()) + " stays on " + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
+            failure.ifPresent(_ -> runner.print("The archive "
+                    + RecoveryOperations.restoreArchivePath(destination.dataRoot()) + " stays on "
+                    + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
             return failure.orElse(ExitCode.SUCCESS);
         } catch (RemoteException e) {
             runner.print("Nothing was restored: " + e.getMessage());
@@ -104,8 +112,10 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             runner.print("\nNothing was done. To restore the swarm, run: " + commandLine);
             return false;
         }
-        ConfirmationPrompt prompt = ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
-        boolean confirmed = autoApprove || (options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"));
+        ConfirmationPrompt prompt =
+                ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
+        boolean confirmed =
+                autoApprove || (options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"));
         if (!confirmed) {
             runner.print("Nothing was done.");
         }
@@ -113,6 +123,11 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     }
 
     private static String describeRestore(BackupMetadata metadata, Address host) {
-        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " (" + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label() + " as its only node.\n" + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: " + String.join(", ", metadata.nodes()) + ".\nSurviving nodes must not keep running the old swarm. The next apply joins them to the restored one.";
+        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " ("
+                + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label()
+                + " as its only node.\n"
+                + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: "
+                + String.join(", ", metadata.nodes())
+                + ".\nSurviving nodes must not keep running the old swarm. The next apply joins them to the restored one.";
     }
 }

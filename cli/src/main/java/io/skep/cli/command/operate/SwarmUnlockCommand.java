@@ -30,7 +30,8 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> unlock(session, new SwarmOperationRunner(session, loaded))));
+        return options.run(session ->
+                session.withTopology((_, loaded) -> unlock(session, new SwarmOperationRunner(session, loaded))));
     }
 
     private static ExitCode unlock(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
@@ -56,8 +57,10 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
     private static String requireKey(CommandSession session, Address manager) {
         String key = session.skep().environment().getOrDefault(KEY_VARIABLE, "");
         if (key.isBlank()) {
-            throw new UserError(
-                    manager.label() + " is locked, and " + KEY_VARIABLE + " is not set. Set it to the key that `docker swarm unlock-key`" + " printed while a manager was unlocked, then run `" + session.skep().invocation() + " swarm unlock` again.");
+            throw new UserError(manager.label() + " is locked, and " + KEY_VARIABLE
+                    + " is not set. Set it to the key that `docker swarm unlock-key`"
+                    + " printed while a manager was unlocked, then run `"
+                    + session.skep().invocation() + " swarm unlock` again.");
         }
         return key.strip();
     }

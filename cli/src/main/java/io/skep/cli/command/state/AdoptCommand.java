@@ -70,7 +70,8 @@ public final class AdoptCommand implements Callable<Integer> {
             throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
         }
         AdoptWorkflow workflow = new AdoptWorkflow(session, out);
-        HostBlockWriter hostWriter = new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));
+        HostBlockWriter hostWriter =
+                new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));
         return addresses.isEmpty() ? workflow.adoptFromTopology() : workflow.adoptFromManagers(addresses, hostWriter);
     }
 }

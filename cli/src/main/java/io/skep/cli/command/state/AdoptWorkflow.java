@@ -71,7 +71,8 @@ final class AdoptWorkflow {
     }
 
     /** Writes a host block for every node that the managers know, labeled with the node's hostname. */
-    private ExitCode discoverHosts(Topology topology, LoadedTopology loaded, HostBlockWriter hostWriter) throws InterruptedException {
+    private ExitCode discoverHosts(Topology topology, LoadedTopology loaded, HostBlockWriter hostWriter)
+            throws InterruptedException {
         Discovery discovery = discover(topology, loaded);
         if (discovery.live().members().isEmpty()) {
             // A legacy swarm lists engines, not hosts, so only the hosts from the command line are known.
@@ -79,9 +80,10 @@ final class AdoptWorkflow {
         }
         TreeMap<String, String> addresses = new TreeMap<>();
         for (SwarmMember member : discovery.live().members()) {
-            Optional<String> knownAddress =
-                    member.host().flatMap(host -> Values.textOf(discovery.context().outputs(host), "address"));
-            addresses.put(HostBlockWriter.uniqueLabel(member.hostname(), addresses), knownAddress.orElse(member.address()));
+            Optional<String> knownAddress = member.host()
+                    .flatMap(host -> Values.textOf(discovery.context().outputs(host), "address"));
+            addresses.put(
+                    HostBlockWriter.uniqueLabel(member.hostname(), addresses), knownAddress.orElse(member.address()));
         }
         files.rewrite(HOSTS_FILE, hostWriter.render(addresses));
         return ExitCode.SUCCESS;
@@ -117,7 +119,8 @@ final class AdoptWorkflow {
     private Discovery discover(Topology topology, LoadedTopology loaded) throws InterruptedException {
         RefreshedHosts refreshed = RefreshedHosts.refresh(session, topology, loaded);
         try {
-            return new Discovery(refreshed.state(), refreshed.context(), LiveSwarmReader.of(refreshed.context(), refreshed.hosts()));
+            return new Discovery(
+                    refreshed.state(), refreshed.context(), LiveSwarmReader.of(refreshed.context(), refreshed.hosts()));
         } catch (RemoteException e) {
             throw new UserError("Cannot read the swarm: " + e.getMessage(), e);
         }
@@ -128,7 +131,9 @@ final class AdoptWorkflow {
                 .filter(each -> !ALLOWED_KINDS.contains(each.kind()))
                 .findFirst()
                 .ifPresent(address -> {
-                    throw new UserError("The topology already declares " + address + ". `skep adopt` requires a topology that contains only hosts." + " To import individual resources, use import blocks.");
+                    throw new UserError("The topology already declares " + address
+                            + ". `skep adopt` requires a topology that contains only hosts."
+                            + " To import individual resources, use import blocks.");
                 });
     }
 

@@ -42,8 +42,9 @@ public final class ForceUnlockCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Leases leases =
-                BackendConfig.current(skep, variables.inputs(skep.directory())).store().leases();
+        Leases leases = BackendConfig.current(skep, variables.inputs(skep.directory()))
+                .store()
+                .leases();
         Optional<ServerLock> serverLock = leases.serverLock();
         if (serverLock.filter(lock -> lock.id().equals(id)).isPresent()) {
             return releaseServerLock(leases, serverLock.get());
@@ -51,9 +52,9 @@ public final class ForceUnlockCommand implements Callable<Integer> {
         Optional<LockHolder> holder =
                 leases.holder().filter(candidate -> candidate.record().id().equals(id));
         if (holder.isEmpty() && serverLock.isPresent()) {
-            throw new UserError(
-                    "No lock has the ID " + id + ". The server holds a lock: " + serverLock.get() + ". To release it, run: "
-                            + skep.invocation() + " force-unlock " + serverLock.get().id());
+            throw new UserError("No lock has the ID " + id + ". The server holds a lock: " + serverLock.get()
+                    + ". To release it, run: " + skep.invocation() + " force-unlock "
+                    + serverLock.get().id());
         }
         if (holder.isPresent()) {
             String warning = leases.health(holder.get()) == LockHolder.Health.AT_WORK

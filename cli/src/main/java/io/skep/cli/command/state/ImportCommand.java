@@ -44,17 +44,26 @@ public final class ImportCommand implements Callable<Integer> {
 
     private ExitCode importResource(CommandSession session) throws InterruptedException {
         if (options.planning().hasPlanShapingOptions()) {
-            throw new UserError("`skep import` imports only the given resource. It cannot be combined with -target, -exclude," + " -replace, -refresh-only or -forget-unreachable.");
+            throw new UserError(
+                    "`skep import` imports only the given resource. It cannot be combined with -target, -exclude,"
+                            + " -replace, -refresh-only or -forget-unreachable.");
         }
         Address target = parseAddress();
-        if (session.store().load().flatMap((State state) -> state.resource(target)).isPresent()) {
-            throw new UserError(target + " is already in the state. To import it again, first remove it from the state with a removed block.");
+        if (session.store()
+                .load()
+                .flatMap((State state) -> state.resource(target))
+                .isPresent()) {
+            throw new UserError(
+                    target
+                            + " is already in the state. To import it again, first remove it from the state with a removed block.");
         }
         return session.withTopology((topology, loaded) -> importResource(target, session, topology, loaded));
     }
 
-    private ExitCode importResource(Address target, CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
-        Topology withImport = topology.with(topology.directives().withOnlyImport(target, new Import(id, "the command line")));
+    private ExitCode importResource(Address target, CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
+        Topology withImport =
+                topology.with(topology.directives().withOnlyImport(target, new Import(id, "the command line")));
         PlanOptions importOptions = new PlanOptions(
                 List.of(target.toString()), List.of(), List.of(), PlanOptions.Mode.IMPORT_ONLY, false, true);
         Optional<Plan> planned = session.plan(withImport, loaded, importOptions);

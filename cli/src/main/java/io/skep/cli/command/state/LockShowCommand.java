@@ -42,8 +42,9 @@ public final class LockShowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
-        Leases leases =
-                BackendConfig.current(skep, variables.inputs(skep.directory())).store().leases();
+        Leases leases = BackendConfig.current(skep, variables.inputs(skep.directory()))
+                .store()
+                .leases();
         Optional<LockHolder> holder = leases.holder();
         Optional<ServerLock> server = serverLock(leases, skep);
         if (json) {
@@ -92,10 +93,14 @@ public final class LockShowCommand implements Callable<Integer> {
         String status = switch (leases.health(holder)) {
             case AT_WORK -> "active";
             case SILENT ->
-                "no heartbeat for longer than the lease of " + lock.leaseDuration().toSeconds() + "s. If the run is stuck, end its process or run: skep force-unlock " + lock.id();
+                "no heartbeat for longer than the lease of "
+                        + lock.leaseDuration().toSeconds()
+                        + "s. If the run is stuck, end its process or run: skep force-unlock " + lock.id();
             case DEAD -> "the process has exited; the next command takes over the lock automatically";
         };
-        return "Operation  " + lock.operation() + "\nWho        " + lock.user() + " on " + lock.machineName() + ", process " + lock.pid() + "\nCreated    " + lock.since() + "\nHeartbeat  " + holder.lastHeartbeat() + "\nStatus     " + status + "\nID         " + lock.id();
+        return "Operation  " + lock.operation() + "\nWho        " + lock.user() + " on " + lock.machineName()
+                + ", process " + lock.pid() + "\nCreated    " + lock.since() + "\nHeartbeat  " + holder.lastHeartbeat()
+                + "\nStatus     " + status + "\nID         " + lock.id();
     }
 
     private static Map<String, Object> toJson(Optional<LockHolder> holder, Leases leases) {

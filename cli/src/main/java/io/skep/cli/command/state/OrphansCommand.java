@@ -51,12 +51,13 @@ public final class OrphansCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(
-                session -> session.withTopology((topology, loaded) -> runLockingIfNeeded(session, topology, new SwarmOperationRunner(session, loaded))));
+        return options.run(session -> session.withTopology((topology, loaded) ->
+                runLockingIfNeeded(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
     /** Holds the state lock while destroying, so that no other run can import the hosts in the meantime. */
-    private ExitCode runLockingIfNeeded(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+    private ExitCode runLockingIfNeeded(CommandSession session, Topology topology, SwarmOperationRunner runner)
+            throws InterruptedException {
         if (lostLineage == null) {
             return run(session, topology, runner);
         }
@@ -65,17 +66,20 @@ public final class OrphansCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode run(CommandSession session, Topology topology, SwarmOperationRunner runner) throws InterruptedException {
+    private ExitCode run(CommandSession session, Topology topology, SwarmOperationRunner runner)
+            throws InterruptedException {
         // Use whatever is readable: users look for orphans precisely when the state is damaged or lost.
         SalvageResult salvaged = session.backend().store().salvage();
         salvaged.messages().forEach(runner::print);
         State state = salvaged.state()
-                .orElseGet(() -> OrphanStateStore.of(topology.name(), "", List.of()).state());
+                .orElseGet(() ->
+                        OrphanStateStore.of(topology.name(), "", List.of()).state());
         OtherWorkspaces others = OtherWorkspaces.of(session.skep(), options.variableInputs());
         if (lostLineage != null) {
             if (salvaged.state().isEmpty() && !salvaged.messages().isEmpty()) {
-                throw new UserError(
-                        "The state in " + session.backend().store().location() + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is" + " permanently lost, move the state elsewhere first. Nothing was destroyed.");
+                throw new UserError("The state in " + session.backend().store().location()
+                        + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is"
+                        + " permanently lost, move the state elsewhere first. Nothing was destroyed.");
             }
             requireLostLineage(session, state, others, lostLineage);
         }
@@ -98,33 +102,46 @@ public final class OrphansCommand implements Callable<Integer> {
         return ExitCode.SUCCESS;
     }
 
-    private static void printHints(CommandSession session, SwarmOperationRunner runner, State state, List<TaggedHosts.Host> orphans) {
+    private static void printHints(
+            CommandSession session, SwarmOperationRunner runner, State state, List<TaggedHosts.Host> orphans) {
         String program = session.skep().invocation();
         orphans.stream().map(TaggedHosts.Host::lineage).distinct().forEach(lineage -> {
             if (lineage.equals(state.lineage())) {
-                runner.print("\nSome of these hosts belong to the current state but are missing from it. To import them, run: " + program + " recover");
+                runner.print(
+                        "\nSome of these hosts belong to the current state but are missing from it. To import them, run: "
+                                + program + " recover");
             } else {
-                runner.print("\nLineage " + lineage + ": if its state is in another directory, leave these hosts alone." + (state.resources().isEmpty() ? "\nIf that state is lost, import the hosts with: " + program + " recover -lineage=" + lineage : "") + "\nIf that state is lost, destroy the hosts with: " + program + " orphans -destroy=" + lineage);
+                runner.print("\nLineage " + lineage + ": if its state is in another directory, leave these hosts alone."
+                        + (state.resources().isEmpty()
+                                ? "\nIf that state is lost, import the hosts with: " + program + " recover -lineage="
+                                        + lineage
+                                : "")
+                        + "\nIf that state is lost, destroy the hosts with: " + program + " orphans -destroy="
+                        + lineage);
             }
         });
     }
 
-    private static void requireLostLineage(CommandSession session, State state, OtherWorkspaces others, String lineage) {
+    private static void requireLostLineage(
+            CommandSession session, State state, OtherWorkspaces others, String lineage) {
         String program = session.skep().invocation();
         if (lineage.equals(state.lineage())) {
-            throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `" + program + " destroy`.");
+            throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `"
+                    + program + " destroy`.");
         }
         others.requireUnowned(lineage, program);
         others.requireAllReadable(lineage, program);
     }
 
-    private ExitCode destroy(CommandSession session, Topology topology, SwarmOperationRunner runner, OrphansView view, String lineage)
+    private ExitCode destroy(
+            CommandSession session, Topology topology, SwarmOperationRunner runner, OrphansView view, String lineage)
             throws InterruptedException {
         List<TaggedHosts.Host> targets = view.orphans().stream()
                 .filter(each -> each.lineage().equals(lineage))
                 .toList();
         if (targets.isEmpty()) {
-            runner.print(view.warnings() + "No host of \"" + topology.name() + "\" is tagged with lineage " + lineage + ". Nothing to do.");
+            runner.print(view.warnings() + "No host of \"" + topology.name() + "\" is tagged with lineage " + lineage
+                    + ". Nothing to do.");
             return view.tagged().failures().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
         }
         OrphanStateStore lostStore = OrphanStateStore.of(topology.name(), lineage, targets);
@@ -141,7 +158,10 @@ public final class OrphansCommand implements Callable<Integer> {
         String commandLine = session.skep().invocation() + " orphans -destroy=" + lineage;
         ConfirmationPrompt prompt = ConfirmationPrompt.yes(
                 session.skep().context(),
-                "\nDestroy " + (targets.size() == 1 ? "this host and all its data?" : "these " + targets.size() + " hosts and all their data?"));
+                "\nDestroy "
+                        + (targets.size() == 1
+                                ? "this host and all its data?"
+                                : "these " + targets.size() + " hosts and all their data?"));
         if (!autoApprove && !(options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"))) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;

@@ -57,20 +57,24 @@ public final class RecoverCommand implements Callable<Integer> {
         return options.run(session -> session.withTopology((topology, loaded) -> recover(session, topology, loaded)));
     }
 
-    private ExitCode recover(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+    private ExitCode recover(CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
         BackendStateStore store = session.backend().store();
         try (StateLock _ = options.planning().lock().acquire(store, "recover")) {
             SalvageResult salvaged = generation == null ? store.salvage() : loadGeneration(store, generation);
             salvaged.messages().forEach(this::print);
             RecoveryResult recovery = new RecoverOperation(
-                            session.operationContext(loaded.resolver(), session.reporter().display()), session.resourceTypes())
+                            session.operationContext(
+                                    loaded.resolver(), session.reporter().display()),
+                            session.resourceTypes())
                     .run(salvaged.state(), Optional.ofNullable(lineage), topology);
             if (salvaged.state()
                     .filter(state -> state.lineage().equals(recovery.state().lineage()))
                     .isEmpty()) {
                 // The only lineage that was found may belong to another workspace that is still in use.
                 OtherWorkspaces.of(options.skep(), options.variableInputs())
-                        .requireUnowned(recovery.state().lineage(), options.skep().invocation());
+                        .requireUnowned(
+                                recovery.state().lineage(), options.skep().invocation());
             }
             return write(store, salvaged, recovery);
         }
@@ -88,9 +92,13 @@ public final class RecoverCommand implements Callable<Integer> {
         recovery.adopted().forEach(address -> print("Found and imported: " + address));
         recovery.findings().forEach(this::print);
         int resourceCount = recovery.state().resources().size();
-        if (salvaged.intact() && recovery.adopted().isEmpty() && recovery.state().isNeverApplied()) {
+        if (salvaged.intact()
+                && recovery.adopted().isEmpty()
+                && recovery.state().isNeverApplied()) {
             print(
-                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label " + Ownership.LINEAGE_LABEL + " of a resource that skep created, and run: " + options.skep().invocation() + " recover -lineage=LINEAGE");
+                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label "
+                            + Ownership.LINEAGE_LABEL + " of a resource that skep created, and run: "
+                            + options.skep().invocation() + " recover -lineage=LINEAGE");
             return ExitCode.SUCCESS;
         } else if (salvaged.intact() && recovery.adopted().isEmpty()) {
             print(
@@ -104,12 +112,14 @@ public final class RecoverCommand implements Callable<Integer> {
                 options.skep().context(),
                 "\nReplace the current state with this state of " + resourceCount + " resources?");
         if (!autoApprove
-                && !(options.output().canPrompt() && prompt.confirm(options.skep().invocation() + " recover -auto-approve"))) {
+                && !(options.output().canPrompt()
+                        && prompt.confirm(options.skep().invocation() + " recover -auto-approve"))) {
             print("Canceled. Nothing was written.");
             return ExitCode.FAILED;
         }
         State written = store.supersede(recovery.state());
-        print("Wrote a state with " + resourceCount + " resources and serial " + written.serial() + ". Run `" + options.skep().invocation() + " plan` to compare it with the real infrastructure.");
+        print("Wrote a state with " + resourceCount + " resources and serial " + written.serial() + ". Run `"
+                + options.skep().invocation() + " plan` to compare it with the real infrastructure.");
         return ExitCode.SUCCESS;
     }
 

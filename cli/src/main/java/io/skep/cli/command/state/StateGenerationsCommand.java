@@ -35,7 +35,8 @@ public final class StateGenerationsCommand implements Callable<Integer> {
     }
 
     private static String describe(Generation generation) {
-        String operation = generation.opened().map(JournalEntry.Opened::operation).orElse("initial");
+        String operation =
+                generation.opened().map(JournalEntry.Opened::operation).orElse("initial");
         String time = generation.opened().map(opened -> "  " + opened.at()).orElse("");
         String outcome = generation
                 .outcome()

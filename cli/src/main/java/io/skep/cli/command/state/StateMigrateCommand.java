@@ -35,23 +35,28 @@ public final class StateMigrateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         BackendConfig backend = options.backend();
         if (backend.settings().backend().isEmpty()) {
-            throw new UserError("The topology configures no backend, so the state stays in .skep. Configure one like" + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
+            throw new UserError("The topology configures no backend, so the state stays in .skep. Configure one like"
+                    + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
         }
         if (Backends.isKeyedByDirectory(backend.settings())) {
             declareName(backend);
             return ExitCode.SUCCESS.number();
         }
-        BackendStateStore source = backend.withLocalBackend().allowingPlaintext().store();
+        BackendStateStore source =
+                backend.withLocalBackend().allowingPlaintext().store();
         BackendStateStore destination = backend.store();
         try (StateLock _ = options.lock().acquire(source, "state migrate");
                 StateLock _ = options.lock().acquire(destination, "state migrate")) {
             State state = source.load().orElseThrow(StateUpdate::noStateError);
             if (destination.generations().latestSerial().isPresent()) {
-                throw new UserError(
-                        "A state already exists in " + destination.location() + ". Nothing was migrated. To overwrite it with" + " the local state, use `skep state pull` and `skep state push`.");
+                throw new UserError("A state already exists in " + destination.location()
+                        + ". Nothing was migrated. To overwrite it with"
+                        + " the local state, use `skep state pull` and `skep state push`.");
             }
             State moved = destination.supersede(state);
-            options.print("Migrated the state to " + destination.location() + ", with " + moved.resources().size() + " resources and serial " + moved.serial() + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
+            options.print("Migrated the state to " + destination.location() + ", with "
+                    + moved.resources().size() + " resources and serial " + moved.serial()
+                    + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
         }
         archiveLocalState(backend.skep().dataDirectory());
         return ExitCode.SUCCESS.number();
@@ -74,7 +79,8 @@ public final class StateMigrateCommand implements Callable<Integer> {
             Files.move(dataDirectory.resolve("state"), dataDirectory.resolve("state-migrated"));
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "The state was migrated, but " + dataDirectory.resolve("state") + " could not be renamed. Remove it manually.",
+                    "The state was migrated, but " + dataDirectory.resolve("state")
+                            + " could not be renamed. Remove it manually.",
                     e);
         }
     }

@@ -50,10 +50,13 @@ public final class StateMvCommand implements Callable<Integer> {
         PrintWriter out = skep.context().out();
         StateUpdate.apply(skep, lock, "state mv " + from + " " + to, dryRun, state -> {
             StateMove move = planMove(StateAddresses.parse(from), StateAddresses.parse(to), state);
-            move.moves().forEach((source, destination) -> out.println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
+            move.moves()
+                    .forEach((source, destination) ->
+                            out.println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
             return move.state();
         });
-        out.println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by" + " resource address may not find a moved host.");
+        out.println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by"
+                + " resource address may not find a moved host.");
         return ExitCode.SUCCESS.number();
     }
 

@@ -32,7 +32,9 @@ public final class StatePullCommand implements Callable<Integer> {
         State state = store.load().orElseThrow(StateUpdate::noStateError);
         store.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));
         String snapshot = new String(store.codec().withoutEncryption().snapshot(state), StandardCharsets.UTF_8);
-        skep.context().dataOut().print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
+        skep.context()
+                .dataOut()
+                .print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
         skep.context().out().flush();
         return ExitCode.SUCCESS.number();
     }

@@ -46,7 +46,8 @@ public final class StatePushCommand implements Callable<Integer> {
         BackendStateStore store = skep.store();
         String name = file.equals("-") ? "standard input" : file;
         PulledState document = PulledState.parse(readDocument(skep));
-        State pushed = store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
+        State pushed =
+                store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
         try (StateLock _ = lock.acquire(store, "state push")) {
             if (!force) {
                 store.load().ifPresent(current -> requireSuccessor(current, pushed));
@@ -57,7 +58,8 @@ public final class StatePushCommand implements Callable<Integer> {
             State written = store.supersede(pushed);
             skep.context()
                     .out()
-                    .println("Pushed the state, with " + written.resources().size() + " resources and serial " + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
+                    .println("Pushed the state, with " + written.resources().size() + " resources and serial "
+                            + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
         }
         return ExitCode.SUCCESS.number();
     }
@@ -65,7 +67,8 @@ public final class StatePushCommand implements Callable<Integer> {
     private void requireSuccessor(State current, State pushed) {
         Optional<String> conflict = Optional.empty();
         if (!current.lineage().equals(pushed.lineage())) {
-            conflict = Optional.of("its lineage " + pushed.lineage() + " differs from the current state's lineage " + current.lineage());
+            conflict = Optional.of("its lineage " + pushed.lineage() + " differs from the current state's lineage "
+                    + current.lineage());
         } else if (pushed.serial() < current.serial()) {
             conflict = Optional.of(
                     "its serial " + pushed.serial() + " is older than the current state's serial " + current.serial());
@@ -73,7 +76,9 @@ public final class StatePushCommand implements Callable<Integer> {
             conflict = Optional.of("it differs from the current state but has the same serial " + current.serial());
         }
         conflict.ifPresent(reason -> {
-            throw new UserError("Cannot push the state: " + reason + ". Nothing was changed. To overwrite the current state anyway, run `skep state push -force " + file + "`.");
+            throw new UserError("Cannot push the state: " + reason
+                    + ". Nothing was changed. To overwrite the current state anyway, run `skep state push -force "
+                    + file + "`.");
         });
     }
 

@@ -40,8 +40,10 @@ public final class StateRekeyCommand implements Callable<Integer> {
             store.reencrypt();
             options.print(
                     backend.encryption().isEnabled()
-                            ? "The state and its generations are now encrypted with the current key. The serial is " + written.serial() + "."
-                            : "No key is configured, so the state and its generations are now unencrypted. The serial is " + written.serial() + ".");
+                            ? "The state and its generations are now encrypted with the current key. The serial is "
+                                    + written.serial() + "."
+                            : "No key is configured, so the state and its generations are now unencrypted. The serial is "
+                                    + written.serial() + ".");
             if (!backend.encryption().isEnabled()
                     && !new KeyDirectory(directory).read().isEmpty()) {
                 options.print("The backend holds no SSH keys or CA without encryption. Back up "

@@ -40,7 +40,8 @@ public final class StateRmCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
-        StateUpdate.apply(skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> removeFrom(skep, state));
+        StateUpdate.apply(
+                skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> removeFrom(skep, state));
         skep.context()
                 .out()
                 .println(

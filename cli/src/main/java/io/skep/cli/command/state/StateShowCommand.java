@@ -43,6 +43,13 @@ public final class StateShowCommand implements Callable<Integer> {
     }
 
     private UserError notInState(SortedMap<Address, ResourceState> resources) {
-        return new UserError(address + " is not in the state." + NameSuggester.closest(address, resources.keySet().stream().map(Address::toString).toList()).map(suggestion -> " Did you mean " + suggestion + "?").orElse(" Run `skep state list` to see what is."));
+        return new UserError(address + " is not in the state."
+                + NameSuggester.closest(
+                                address,
+                                resources.keySet().stream()
+                                        .map(Address::toString)
+                                        .toList())
+                        .map(suggestion -> " Did you mean " + suggestion + "?")
+                        .orElse(" Run `skep state list` to see what is."));
     }
 }

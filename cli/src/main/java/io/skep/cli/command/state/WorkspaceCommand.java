@@ -61,7 +61,8 @@ public final class WorkspaceCommand implements Callable<Integer> {
         Workspace workspace = workspaceNamed(name);
         Workspaces workspaces = workspaces(variables);
         if (workspaces.exists(workspace)) {
-            throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `" + commandLine("select " + name) + "`.");
+            throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `"
+                    + commandLine("select " + name) + "`.");
         }
         switchTo(workspace, workspaces);
         return ExitCode.SUCCESS.number();
@@ -75,7 +76,8 @@ public final class WorkspaceCommand implements Callable<Integer> {
         Workspace workspace = workspaceNamed(name);
         Workspaces workspaces = workspace.isDefault() ? Workspaces.local(SkepCommand.of(spec)) : workspaces(variables);
         if (!orCreate && !workspaces.exists(workspace)) {
-            throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `" + commandLine("new " + name) + "`.");
+            throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `"
+                    + commandLine("new " + name) + "`.");
         }
         switchTo(workspace, workspaces);
         return ExitCode.SUCCESS.number();
@@ -105,9 +107,11 @@ public final class WorkspaceCommand implements Callable<Integer> {
             throw new UserError("Workspace \"" + name + "\" does not exist.");
         }
         if (workspace.name().equals(current().name())) {
-            throw new UserError("Workspace \"" + name + "\" is the current workspace and cannot be deleted. Run `" + commandLine("select default") + "` first.");
+            throw new UserError("Workspace \"" + name + "\" is the current workspace and cannot be deleted. Run `"
+                    + commandLine("select default") + "` first.");
         }
-        BackendStateStore store = BackendConfig.forWorkspace(workspace, skep, inputs).store();
+        BackendStateStore store =
+                BackendConfig.forWorkspace(workspace, skep, inputs).store();
         Runnable check = force ? () -> {} : () -> requireEmpty(store, name);
         if (lock.isLockEnabled()) {
             store.delete("workspace delete", lock.timeout(), check);
@@ -123,7 +127,9 @@ public final class WorkspaceCommand implements Callable<Integer> {
     private void requireEmpty(BackendStateStore store, String name) {
         int resourceCount = store.load().map(state -> state.resources().size()).orElse(0);
         if (resourceCount > 0) {
-            throw new UserError("Workspace \"" + name + "\" still has " + resourceCount + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " " + SkepCommand.of(spec).invocation() + " destroy`, or use -force to leave them running unmanaged.");
+            throw new UserError("Workspace \"" + name + "\" still has " + resourceCount
+                    + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " "
+                    + SkepCommand.of(spec).invocation() + " destroy`, or use -force to leave them running unmanaged.");
         }
     }
 
@@ -135,7 +141,8 @@ public final class WorkspaceCommand implements Callable<Integer> {
     private void switchTo(Workspace workspace, Workspaces workspaces) {
         String override = SkepCommand.of(spec).context().environment().getOrDefault(Workspace.VARIABLE, "");
         if (!override.isEmpty()) {
-            throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "=" + override + ". Unset it to select another workspace.");
+            throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "="
+                    + override + ". Unset it to select another workspace.");
         }
         workspaces.register(workspace);
         workspace.select();

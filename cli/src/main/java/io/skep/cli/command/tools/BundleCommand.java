@@ -82,7 +82,8 @@ public final class BundleCommand implements Callable<Integer> {
                         print("Warning: The image of " + address + " is known only after apply. Add it with -image."));
         SortedSet<String> imageNames = required.withAdditional(images).names();
         Path file = skep.directory().resolve(out);
-        BundleManifest manifest = new BundleBuilder(file, selectEngine(imageNames.isEmpty()), imageNames).build(LocalPrograms.system(this::print));
+        BundleManifest manifest = new BundleBuilder(file, selectEngine(imageNames.isEmpty()), imageNames)
+                .build(LocalPrograms.system(this::print));
         print("Wrote %s (%s): %s and %d %s for %s."
                 .formatted(
                         skep.displayPath(file),
@@ -98,7 +99,8 @@ public final class BundleCommand implements Callable<Integer> {
 
     private Engine selectEngine(boolean hasNoImages) {
         if (archive != null && packages != null) {
-            throw new UserError("-archive and -packages are mutually exclusive, because a bundle contains only one engine.");
+            throw new UserError(
+                    "-archive and -packages are mutually exclusive, because a bundle contains only one engine.");
         } else if (archive != null) {
             return new Engine.Archive(skep.directory().resolve(archive));
         } else if (packages != null) {

@@ -52,9 +52,11 @@ public final class ConsoleCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         CommandContext context = skep.context();
         Terminal terminal = context.terminal().apply(false);
-        DiagnosticRenderer renderer = new DiagnosticRenderer(Sources.NONE, terminal.style().diagnosticStyle(), 78);
+        DiagnosticRenderer renderer =
+                new DiagnosticRenderer(Sources.NONE, terminal.style().diagnosticStyle(), 78);
         Diagnostics diagnostics = new Diagnostics();
-        ExpressionSession expressions = new TopologyReader(context.components().get().blocks(), skep.environment(), diagnostics)
+        ExpressionSession expressions = new TopologyReader(
+                        context.components().get().blocks(), skep.environment(), diagnostics)
                 .expressionSession(skep.directory(), variables.inputs(skep.directory()));
         diagnostics.forEach(diagnostic -> context.err().println(renderer.render(diagnostic)));
         boolean failed = diagnostics.hasErrors();
@@ -77,7 +79,8 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private boolean printResult(ExpressionSession.EvaluationResult result, Optional<State> state, DiagnosticRenderer renderer) {
+    private boolean printResult(
+            ExpressionSession.EvaluationResult result, Optional<State> state, DiagnosticRenderer renderer) {
         PrintWriter err = skep.context().err();
         for (Diagnostic diagnostic : result.diagnostics()) {
             err.println(renderer.render(diagnostic));
@@ -112,6 +115,7 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     private static Optional<Value> findOutput(State state, Address address, String name) {
         return state.resource(address)
-                .flatMap(resourceState -> Optional.ofNullable(resourceState.outputs().entries().get(name)));
+                .flatMap(resourceState ->
+                        Optional.ofNullable(resourceState.outputs().entries().get(name)));
     }
 }

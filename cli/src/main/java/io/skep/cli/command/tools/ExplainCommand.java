@@ -46,8 +46,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private String names(List<BlockType> blocks) {
         List<String> names = blocks.stream().map(BlockType::name).toList();
-        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.invocation() + " explain "
-                + names.getFirst();
+        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.invocation()
+                + " explain " + names.getFirst();
     }
 
     private String explain(List<BlockType> blocks) {
@@ -79,7 +79,9 @@ public final class ExplainCommand implements Callable<Integer> {
                 schema = block.labelled()
                         .schema(label)
                         .orElseThrow(() -> unknownName(
-                                label, parentPath + "." + segment, block.labelled().names()));
+                                label,
+                                parentPath + "." + segment,
+                                block.labelled().names()));
             }
         }
         return view().render(schema);
@@ -97,6 +99,10 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private static UserError unknownName(String segment, String parentPath, Collection<String> validNames) {
-        return new UserError("\"" + segment + "\" is not a block or field in " + parentPath + "." + NameSuggester.closest(segment, validNames).map(suggestion -> " Did you mean \"" + suggestion + "\"?").orElse("") + " Valid names: " + String.join(", ", validNames));
+        return new UserError("\"" + segment + "\" is not a block or field in " + parentPath + "."
+                + NameSuggester.closest(segment, validNames)
+                        .map(suggestion -> " Did you mean \"" + suggestion + "\"?")
+                        .orElse("")
+                + " Valid names: " + String.join(", ", validNames));
     }
 }

@@ -77,7 +77,8 @@ public final class FmtCommand implements Callable<Integer> {
     public Integer call() {
         if (targets.contains(STDIN)) {
             if (targets.size() > 1) {
-                throw new UserError("\"-\" means standard input and cannot be combined with other files or directories.");
+                throw new UserError(
+                        "\"-\" means standard input and cannot be combined with other files or directories.");
             }
             formatStandardInput();
         } else {

@@ -1,9 +1,8 @@
 package io.skep.cli.command.tools;
 
-import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.machine.DockerMachine;
-import java.util.List;
+import io.skep.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;

@@ -80,8 +80,9 @@ public final class TestCommand implements Callable<Integer> {
     private TestReporter createReporter() {
         return junit == null
                 ? consoleReporter()
-                : new CompositeTestReporter(
-                        List.of(consoleReporter(), new JunitTestReporter(skep.directory().resolve(junit))));
+                : new CompositeTestReporter(List.of(
+                        consoleReporter(),
+                        new JunitTestReporter(skep.directory().resolve(junit))));
     }
 
     private TestReporter consoleReporter() {

@@ -49,13 +49,16 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private ExitCode planAndApply(CommandSession session) throws InterruptedException {
-        return session.withTopology((topology, loaded) -> new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)
-                .planAndApply(topology, loaded, destroy));
+        return session.withTopology(
+                (topology, loaded) -> new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)
+                        .planAndApply(topology, loaded, destroy));
     }
 
     private ExitCode applySaved(CommandSession session, Path planFile) throws InterruptedException {
         if (destroy || options.planning().hasPlanShapingOptions()) {
-            throw new UserError("-target, -exclude, -replace, -refresh-only, -forget-unreachable and -destroy" + " cannot be used with a saved plan, which is applied as is." + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
+            throw new UserError("-target, -exclude, -replace, -refresh-only, -forget-unreachable and -destroy"
+                    + " cannot be used with a saved plan, which is applied as is."
+                    + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
         Plan plan = session.loadSavedPlan(planFile);
         return new ApplyWorkflow(session, options.output(), autoApprove, !skipPreflight)

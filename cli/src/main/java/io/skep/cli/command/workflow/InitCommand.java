@@ -104,7 +104,8 @@ public final class InitCommand implements Callable<Integer> {
         if (hasNoArguments() && hasTopology()) {
             skep.context()
                     .out()
-                    .println("This directory has a topology, and skep needs no init. Run: " + skep.invocation() + " plan");
+                    .println("This directory has a topology, and skep needs no init. Run: " + skep.invocation()
+                            + " plan");
             return ExitCode.SUCCESS.number();
         }
         if (!out.endsWith(".hcl")) {
@@ -118,24 +119,28 @@ public final class InitCommand implements Callable<Integer> {
         hosts.addAll(inventoryHosts);
         List<String> notes = new ArrayList<>(inventory.map(Inventory::notes).orElse(List.of()));
         if (hosts.isEmpty() && inventory.isPresent()) {
-            throw new UserError(("The inventory " + ansible + " has no host that uses SSH.\n" + String.join("\n", notes))
-                    .strip());
+            throw new UserError(
+                    ("The inventory " + ansible + " has no host that uses SSH.\n" + String.join("\n", notes)).strip());
         }
         if (hosts.isEmpty()) {
             throw new UserError(
-                    "No hosts were specified. Run one of: skep init -example quickstart, skep init ssh://user@host," + " skep init -vagrant FILE, skep init -ansible INVENTORY");
+                    "No hosts were specified. Run one of: skep init -example quickstart, skep init ssh://user@host,"
+                            + " skep init -vagrant FILE, skep init -ansible INVENTORY");
         }
         Set<String> managerGroup = inventory.map(Inventory::managers).orElse(Set.of());
         List<InventoryHost> managerHosts = selectManagers(
                 hosts,
-                inventoryHosts.stream().filter(each -> managerGroup.contains(each.name())).toList(),
+                inventoryHosts.stream()
+                        .filter(each -> managerGroup.contains(each.name()))
+                        .toList(),
                 notes);
         files.write(out, new InitialTopology(hosts, managerHosts).render(out));
         printSummary(hosts, managerHosts.size(), notes);
         return ExitCode.SUCCESS.number();
     }
 
-    private List<InventoryHost> selectManagers(List<InventoryHost> hosts, List<InventoryHost> managerGroup, List<String> notes) {
+    private List<InventoryHost> selectManagers(
+            List<InventoryHost> hosts, List<InventoryHost> managerGroup, List<String> notes) {
         if (!managerGroup.isEmpty()) {
             if (managers <= 0) {
                 notes.add("The managers are the hosts in the inventory's group of managers.");
@@ -145,8 +150,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         int managerCount = managers > 0 ? managers : hosts.size() < DEFAULT_MANAGER_COUNT ? 1 : DEFAULT_MANAGER_COUNT;
         if (managerCount > hosts.size()) {
-            throw new UserError(
-                    "Cannot choose " + managerCount + " managers from only " + hosts.size() + " hosts.");
+            throw new UserError("Cannot choose " + managerCount + " managers from only " + hosts.size() + " hosts.");
         }
         return hosts.subList(0, managerCount);
     }

@@ -48,7 +48,8 @@ public final class PlanCommand implements Callable<Integer> {
         return options.run(session -> session.withTopology((topology, loaded) -> plan(session, topology, loaded)));
     }
 
-    private ExitCode plan(CommandSession session, Topology topology, LoadedTopology loaded) throws InterruptedException {
+    private ExitCode plan(CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
         Optional<Plan> planned = session.plan(topology, loaded, destroy);
         if (planned.isEmpty()) {
             return session.planFailureExitCode();
@@ -66,14 +67,18 @@ public final class PlanCommand implements Callable<Integer> {
         if (!unchanged || file.isPresent()) {
             session.reporter().hint(nextStepHint(plan, file));
         }
-        return (detailedExitCode || options.planning().expectsNoChanges()) && !unchanged ? ExitCode.CHANGES : ExitCode.SUCCESS;
+        return (detailedExitCode || options.planning().expectsNoChanges()) && !unchanged
+                ? ExitCode.CHANGES
+                : ExitCode.SUCCESS;
     }
 
     private String nextStepHint(Plan plan, Optional<Path> file) {
         String command = options.skep().invocation() + (destroy && file.isEmpty() ? " destroy" : " apply");
         Set<String> nonSensitive = plan.variables().keySet();
-        return file.map(path -> "\nSaved the plan. To perform exactly these actions, run:\n  " + command + options.planning().variableArguments(nonSensitive) + " " + io.skep.plans.remote.Command.quoteAll(List.of(path.toString())))
-                .orElseGet(() ->
-                        "\nTo perform these actions, run:\n  " + command + options.planning().toArguments(nonSensitive));
+        return file.map(path -> "\nSaved the plan. To perform exactly these actions, run:\n  " + command
+                        + options.planning().variableArguments(nonSensitive) + " "
+                        + io.skep.plans.remote.Command.quoteAll(List.of(path.toString())))
+                .orElseGet(() -> "\nTo perform these actions, run:\n  " + command
+                        + options.planning().toArguments(nonSensitive));
     }
 }

@@ -92,7 +92,8 @@ public final class ValidateCommand implements Callable<Integer> {
         List<UnsetVariable> unset = loaded.reader().unsetVariables();
         if (!unset.isEmpty()) {
             unset.forEach(variable -> inputs.add(variable.toUnknownInput()));
-            LoadedTopology withUnknowns = LoadedTopology.read(skep, components, inputs).unresolved();
+            LoadedTopology withUnknowns =
+                    LoadedTopology.read(skep, components, inputs).unresolved();
             List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(components));
             if (hasNoErrors(problems)) {
                 unset.forEach(variable -> problems.add(variable.toWarning()));

@@ -24,7 +24,8 @@ public final class ParsedArguments {
     }
 
     /** Parses the arguments. If {@code interspersed} is false, flag parsing stops at the first positional argument. */
-    public static ParsedArguments parse(List<MachineFlag> flags, List<String> args, Map<String, String> environment, boolean interspersed)
+    public static ParsedArguments parse(
+            List<MachineFlag> flags, List<String> args, Map<String, String> environment, boolean interspersed)
             throws MachineUsageException {
         ParsedArguments result = new ParsedArguments(flags, environment);
         result.parseArgs(args, interspersed);
@@ -100,7 +101,8 @@ public final class ParsedArguments {
 
     /** Returns whether the flag is set on the command line or in the environment. */
     public boolean isSet(String name) {
-        return !explicitValues(name).isEmpty() || flag(name).fromEnvironment(environment).isPresent();
+        return !explicitValues(name).isEmpty()
+                || flag(name).fromEnvironment(environment).isPresent();
     }
 
     /** Returns a flag's value from the command line, else from the environment, else its default. */
@@ -126,15 +128,17 @@ public final class ParsedArguments {
         List<String> values = flagValues.getOrDefault(flag, List.of());
         return values.isEmpty()
                 ? flag.fromEnvironment(environment)
-                        .map(joined ->
-                                Arrays.stream(joined.split(",")).map(String::strip).toList())
+                        .map(joined -> Arrays.stream(joined.split(","))
+                                .map(String::strip)
+                                .toList())
                         .orElse(List.of())
                 : List.copyOf(values);
     }
 
     private MachineFlag flag(String name) {
-        Optional<MachineFlag> found =
-                flags.stream().filter(candidate -> candidate.name().equals(name)).findFirst();
+        Optional<MachineFlag> found = flags.stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .findFirst();
         return found.orElseThrow(() -> new IllegalArgumentException("flag is not defined: " + name));
     }
 }

@@ -28,9 +28,10 @@ final class LegacyCreateOptions {
         if (invocation.arguments().text(STORAGE_DRIVER_FLAG).equals(OVERLAY)) {
             err.println("WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
         }
-        if (invocation.arguments().isSet(INSTALL_URL_FLAG) && invocation.arguments().text(INSTALL_URL_FLAG).equals(InstallUrlOption.DEFAULT_URL)) {
-            err.println(
-                    "WARNING: skep does not run the default --engine-install-url script." + " It installs Docker Engine from the distribution's packages.");
+        if (invocation.arguments().isSet(INSTALL_URL_FLAG)
+                && invocation.arguments().text(INSTALL_URL_FLAG).equals(InstallUrlOption.DEFAULT_URL)) {
+            err.println("WARNING: skep does not run the default --engine-install-url script."
+                    + " It installs Docker Engine from the distribution's packages.");
         }
     }
 }

@@ -21,8 +21,8 @@ public final class MachineActiveCommand implements MachineCommand {
 
     @Override
     public List<MachineFlag> flags() {
-        return List.of(
-                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s").withShortName("t"));
+        return List.of(MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s")
+                .withShortName("t"));
     }
 
     @Override
@@ -30,7 +30,8 @@ public final class MachineActiveCommand implements MachineCommand {
         if (!invocation.arguments().positional().isEmpty()) {
             throw MachineError.failed("Error: Too many arguments given");
         }
-        List<MachineRow> rows = MachineInventory.load(invocation).query(invocation, invocation.arguments().number("timeout"));
+        List<MachineRow> rows = MachineInventory.load(invocation)
+                .query(invocation, invocation.arguments().number("timeout"));
         String name = rows.stream()
                 .filter(row -> row.activeHost() || row.activeSwarm())
                 .map(MachineRow::name)

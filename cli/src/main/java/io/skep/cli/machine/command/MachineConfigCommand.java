@@ -35,16 +35,19 @@ public final class MachineConfigCommand implements MachineCommand {
         MachineConfig machine = invocation.target();
         String url;
         try {
-            url = invocation.drivers().verifiedUrl(machine, invocation.arguments().bool("swarm"));
+            url = invocation
+                    .drivers()
+                    .verifiedUrl(machine, invocation.arguments().bool("swarm"));
         } catch (MachineError error) {
             throw MachineError.failed("Error running connection boilerplate: " + error.getMessage());
         }
         Path directory = invocation.drivers().certificateDirectory(machine);
         invocation.out().println("--tlsverify");
         List.of("ca", "cert", "key")
-                .forEach(name -> invocation.out()
-                        .println("--tls" + (name.equals("ca") ? "cacert" : name) + "=\"" + directory.resolve(name + ".pem")
-                                + "\""));
+                .forEach(name -> invocation
+                        .out()
+                        .println("--tls" + (name.equals("ca") ? "cacert" : name) + "=\""
+                                + directory.resolve(name + ".pem") + "\""));
         invocation.out().println("-H=" + url);
     }
 }

@@ -34,7 +34,8 @@ public final class MachineCreateCommand implements MachineCommand {
                     .withEnvVar("MACHINE_DOCKER_INSTALL_URL"),
             MachineFlag.list(
                     "engine-opt", "Specify arbitrary flags to include with the created engine in the form flag=value"),
-            MachineFlag.list("engine-insecure-registry", "Specify insecure registries to allow with the created engine"),
+            MachineFlag.list(
+                    "engine-insecure-registry", "Specify insecure registries to allow with the created engine"),
             MachineFlag.list("engine-registry-mirror", "Specify registry mirrors to use")
                     .withEnvVar("ENGINE_REGISTRY_MIRROR"),
             MachineFlag.list("engine-label", "Specify labels for the created engine"),
@@ -88,7 +89,8 @@ public final class MachineCreateCommand implements MachineCommand {
                 return invocation.drivers().named(arg.substring(arg.indexOf('=') + 1));
             }
         }
-        return invocation.drivers()
+        return invocation
+                .drivers()
                 .named(FLAGS.getFirst()
                         .fromEnvironment(invocation.commandContext().environment())
                         .orElse(FLAGS.getFirst().defaultValue()));
@@ -108,13 +110,15 @@ public final class MachineCreateCommand implements MachineCommand {
         if (hasSsh) {
             provision(invocation, machine);
         }
-        invocation.out()
+        invocation
+                .out()
                 .println(
                         "To see how to connect your Docker Client to the Docker Engine running on this virtual machine, run: "
                                 + invocation.program() + " env " + name);
     }
 
-    private static void createHost(MachineInvocation invocation, DriverMapping mapping, MachineConfig machine) throws InterruptedException {
+    private static void createHost(MachineInvocation invocation, DriverMapping mapping, MachineConfig machine)
+            throws InterruptedException {
         LegacyCreateOptions.warn(invocation);
         new StoreCertificates(invocation).ensureExist();
         invocation.out().println("Running pre-create checks...");
@@ -180,7 +184,8 @@ public final class MachineCreateCommand implements MachineCommand {
         fields.put("SwarmMaster", arguments.bool("swarm-master"));
         fields.put("SwarmHost", arguments.bool("swarm-master") ? arguments.text("swarm-host") : "");
         fields.put("SwarmDiscovery", arguments.bool("swarm-master") ? arguments.text("swarm-discovery") : "");
-        MachineConfig machine = MachineConfig.of(name, arguments.text("driver"), fields, HostOptions.of(invocation, name));
+        MachineConfig machine =
+                MachineConfig.of(name, arguments.text("driver"), fields, HostOptions.of(invocation, name));
         mapping.configure(machine, arguments);
         return machine;
     }

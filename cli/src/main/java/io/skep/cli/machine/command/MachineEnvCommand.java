@@ -46,14 +46,16 @@ public final class MachineEnvCommand implements MachineCommand {
                         "",
                         "Force environment to be configured for a specified shell: [fish, cmd, powershell, tcsh, emacs],"
                                 + " default is auto-detect"),
-                MachineFlag.bool("unset", "Unset variables instead of setting them").withShortName("u"),
+                MachineFlag.bool("unset", "Unset variables instead of setting them")
+                        .withShortName("u"),
                 MachineFlag.bool("no-proxy", "Add machine IP to NO_PROXY environment variable"));
     }
 
     @Override
     public void run(MachineInvocation invocation) {
         ParsedArguments arguments = invocation.arguments();
-        MachineShell shell = MachineShell.of(arguments.text("shell"), invocation.commandContext().environment());
+        MachineShell shell = MachineShell.of(
+                arguments.text("shell"), invocation.commandContext().environment());
         PrintWriter out = invocation.out();
         if (arguments.bool("unset")) {
             if (!arguments.positional().isEmpty()) {
@@ -78,23 +80,35 @@ public final class MachineEnvCommand implements MachineCommand {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put(TLS_VERIFY, "1");
         try {
-            variables.put(HOST, invocation.drivers().verifiedUrl(machine, invocation.arguments().bool("swarm")));
+            variables.put(
+                    HOST,
+                    invocation
+                            .drivers()
+                            .verifiedUrl(machine, invocation.arguments().bool("swarm")));
         } catch (MachineError error) {
             throw MachineError.failed("Error checking TLS connection: " + error.getMessage());
         }
-        variables.put(CERT_PATH, invocation.drivers().certificateDirectory(machine).toString());
+        variables.put(
+                CERT_PATH, invocation.drivers().certificateDirectory(machine).toString());
         variables.put(MACHINE_NAME, machine.name());
         if (invocation.arguments().bool("no-proxy")) {
             String variable = noProxyVariable(invocation);
             String current = invocation.commandContext().environment().getOrDefault(variable, "");
             String address = invocation.drivers().reader(machine).address(machine);
             variables.put(
-                    variable, current.isEmpty() ? address : current.contains(address) ? current : current + "," + address);
+                    variable,
+                    current.isEmpty() ? address : current.contains(address) ? current : current + "," + address);
         }
         return variables;
     }
 
     private static String noProxyVariable(MachineInvocation invocation) {
-        return invocation.commandContext().environment().getOrDefault("no_proxy", "").isEmpty() ? "NO_PROXY" : "no_proxy";
+        return invocation
+                        .commandContext()
+                        .environment()
+                        .getOrDefault("no_proxy", "")
+                        .isEmpty()
+                ? "NO_PROXY"
+                : "no_proxy";
     }
 }

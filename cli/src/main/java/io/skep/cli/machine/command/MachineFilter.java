@@ -47,7 +47,8 @@ record MachineFilter(Map<String, List<String>> values) {
                         name -> name.equalsIgnoreCase(
                                 masters.getOrDefault(machine.text("HostOptions", "SwarmOptions", "Discovery"), "")))
                 && matchesAny("driver", machine.driverName()::equalsIgnoreCase)
-                && matchesAny("name", name -> pattern(name).matcher(machine.name()).find())
+                && matchesAny(
+                        "name", name -> pattern(name).matcher(machine.name()).find())
                 && matchesAny("label", label -> labels(machine).stream().anyMatch(label::equalsIgnoreCase))
                 && matchesAny("state", expected -> expected.equalsIgnoreCase(state(machine, invocation)));
     }

@@ -42,7 +42,8 @@ public final class MachineInspectCommand implements MachineCommand {
         MachineConfig machine = invocation.target();
         String format = invocation.arguments().text("format");
         try {
-            invocation.out()
+            invocation
+                    .out()
                     .println(
                             format.isEmpty()
                                     ? GoJson.pretty(machine.document())

@@ -15,8 +15,9 @@ import java.util.Map;
 /** The {@code ls} command, which queries all machines concurrently and lists them. */
 public final class MachineLsCommand implements MachineCommand {
     private static final String TABLE_PREFIX = "table";
-    private static final String DEFAULT_FORMAT = "table {{ .Name }}\t{{ .Active }}\t{{ .DriverName}}\t{{ .State }}\t{{ .URL }}"
-            + "\t{{ .Swarm }}\t{{ .DockerVersion }}\t{{ .Error}}";
+    private static final String DEFAULT_FORMAT =
+            "table {{ .Name }}\t{{ .Active }}\t{{ .DriverName}}\t{{ .State }}\t{{ .URL }}"
+                    + "\t{{ .Swarm }}\t{{ .DockerVersion }}\t{{ .Error}}";
 
     @Override
     public String name() {
@@ -33,7 +34,8 @@ public final class MachineLsCommand implements MachineCommand {
         return List.of(
                 MachineFlag.bool("quiet", "Enable quiet mode").withShortName("q"),
                 MachineFlag.list("filter", "Filter output based on conditions provided"),
-                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s").withShortName("t"),
+                MachineFlag.number("timeout", 10, "Timeout in seconds, default to 10s")
+                        .withShortName("t"),
                 MachineFlag.text("format", "", "Pretty-print machines using a Go template")
                         .withShortName("f"));
     }
@@ -41,7 +43,8 @@ public final class MachineLsCommand implements MachineCommand {
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
         MachineInventory all = MachineInventory.load(invocation);
-        MachineInventory matching = all.filtered(MachineFilter.parse(invocation.arguments().list("filter")), invocation);
+        MachineInventory matching =
+                all.filtered(MachineFilter.parse(invocation.arguments().list("filter")), invocation);
         if (invocation.arguments().bool("quiet")) {
             matching.machines().forEach(machine -> invocation.out().println(machine.name()));
             return;
@@ -59,7 +62,8 @@ public final class MachineLsCommand implements MachineCommand {
             if (table) {
                 lines.add(template.render(headers()));
             }
-            for (MachineRow row : matching.query(invocation, invocation.arguments().number("timeout"))) {
+            for (MachineRow row :
+                    matching.query(invocation, invocation.arguments().number("timeout"))) {
                 lines.add(template.render(row.fields()));
             }
         } catch (GoTemplateException e) {
@@ -94,7 +98,8 @@ public final class MachineLsCommand implements MachineCommand {
         List<List<String>> rows =
                 lines.stream().map(line -> Arrays.asList(line.split("\t", -1))).toList();
         int columns = rows.stream().mapToInt(List::size).max().orElse(0);
-        List<StringBuilder> builders = rows.stream().map(_ -> new StringBuilder()).toList();
+        List<StringBuilder> builders =
+                rows.stream().map(_ -> new StringBuilder()).toList();
         for (int column = 0; column < columns; column++) {
             int width = 0;
             for (List<String> row : rows) {

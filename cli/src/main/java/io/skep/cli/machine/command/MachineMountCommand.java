@@ -36,7 +36,9 @@ public final class MachineMountCommand implements MachineCommand {
             invocation.printHelp();
             throw MachineError.failed("Improper number of arguments");
         }
-        String source = args.getFirst().contains(":") ? args.getFirst() : MachineInvocation.DEFAULT_MACHINE + ":" + args.getFirst();
+        String source = args.getFirst().contains(":")
+                ? args.getFirst()
+                : MachineInvocation.DEFAULT_MACHINE + ":" + args.getFirst();
         RemotePath remote = RemotePath.parse(invocation, source);
         String mountPoint = args.size() > 1 ? args.getLast() : remote.path();
         int exitCode = invocation.arguments().bool("unmount")

@@ -48,7 +48,8 @@ public record MachinePowerCommand(Action action) implements MachineCommand {
     public void run(MachineInvocation invocation) throws InterruptedException {
         ParallelMachineAction.runOnTargets(invocation, machine -> power(invocation, machine));
         if (action == Action.START || action == Action.RESTART) {
-            invocation.out()
+            invocation
+                    .out()
                     .println(
                             (action == Action.START ? "Started" : "Restarted")
                                     + " machines may have new IP addresses. You may need to re-run the `docker-machine env` command.");
@@ -77,7 +78,8 @@ public record MachinePowerCommand(Action action) implements MachineCommand {
         invocation.out().println("Machine \"" + machine.name() + "\" " + action.completion + ".");
     }
 
-    private static void failIfAlready(MachineState state, String stateName, MachineLifecycle lifecycle, MachineConfig machine) {
+    private static void failIfAlready(
+            MachineState state, String stateName, MachineLifecycle lifecycle, MachineConfig machine) {
         if (lifecycle.state() == state) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" is already " + stateName + ".");
         }

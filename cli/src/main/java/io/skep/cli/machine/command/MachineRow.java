@@ -65,7 +65,8 @@ record MachineRow(
     }
 
     /** Queries the machine and returns its row. */
-    static MachineRow query(MachineInvocation invocation, MachineConfig machine, String swarm) throws InterruptedException {
+    static MachineRow query(MachineInvocation invocation, MachineConfig machine, String swarm)
+            throws InterruptedException {
         long start = System.nanoTime();
         MachineState state = MachineState.ERROR;
         String url = "";

@@ -35,7 +35,9 @@ public final class MachineScpCommand implements MachineCommand {
                                 "delta",
                                 "Reduce amount of data sent over network by sending only the differences (uses rsync)")
                         .withShortName("d"),
-                MachineFlag.bool("quiet", "Disables the progress meter as well as warning and diagnostic messages from ssh")
+                MachineFlag.bool(
+                                "quiet",
+                                "Disables the progress meter as well as warning and diagnostic messages from ssh")
                         .withShortName("q"));
     }
 
@@ -83,7 +85,8 @@ public final class MachineScpCommand implements MachineCommand {
         if (!invocation.arguments().bool("quiet")) {
             command.add("--progress");
         }
-        command.addAll(List.of("-e", ssh.stream().map(MachineScpCommand::quoteForRsync).collect(Collectors.joining(" "))));
+        command.addAll(
+                List.of("-e", ssh.stream().map(MachineScpCommand::quoteForRsync).collect(Collectors.joining(" "))));
         if (invocation.arguments().bool("recursive")) {
             command.add("-r");
         }

@@ -1,10 +1,8 @@
 package io.skep.cli.machine.command;
 
-import io.skep.cli.machine.invocation.MachineHelp;
-
-import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineHelp;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 
@@ -26,9 +24,13 @@ public final class MachineVersionCommand implements MachineCommand {
             case 0 -> invocation.out().println(MachineHelp.version());
             case 1 -> {
                 MachineConfig machine = invocation.target();
-                invocation.out()
-                        .println(invocation.drivers()
-                                .version(machine, invocation.drivers().reader(machine).url(machine)));
+                invocation
+                        .out()
+                        .println(invocation
+                                .drivers()
+                                .version(
+                                        machine,
+                                        invocation.drivers().reader(machine).url(machine)));
             }
             default -> throw MachineError.failed("Error: Expected one machine name as an argument");
         }

@@ -25,7 +25,9 @@ final class NaturalOrder {
             String leftPart = left.group();
             String rightPart = right.group();
             boolean bothNumeric = Character.isDigit(leftPart.charAt(0)) && Character.isDigit(rightPart.charAt(0));
-            int order = bothNumeric ? new BigInteger(leftPart).compareTo(new BigInteger(rightPart)) : leftPart.compareTo(rightPart);
+            int order = bothNumeric
+                    ? new BigInteger(leftPart).compareTo(new BigInteger(rightPart))
+                    : leftPart.compareTo(rightPart);
             if (order != 0) {
                 return order;
             }

@@ -29,7 +29,9 @@ final class ParallelMachineAction {
     }
 
     static void runOnTargets(MachineInvocation invocation, Action action) throws InterruptedException {
-        List<MachineConfig> machines = invocation.targetNames().stream().map(invocation::modifiableMachine).toList();
+        List<MachineConfig> machines = invocation.targetNames().stream()
+                .map(invocation::modifiableMachine)
+                .toList();
         Map<MachineConfig, Future<?>> futures = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
         try (ExecutorService executor =

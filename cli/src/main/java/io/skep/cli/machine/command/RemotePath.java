@@ -33,7 +33,8 @@ record RemotePath(Optional<SshArguments> machine, String user, String path) {
         } catch (MachineError error) {
             throw MachineError.failed("Error loading host: " + error.getMessage());
         }
-        return new RemotePath(Optional.of(SshArguments.of(invocation, machine)), at < 0 ? "" : host.substring(0, at), path);
+        return new RemotePath(
+                Optional.of(SshArguments.of(invocation, machine)), at < 0 ? "" : host.substring(0, at), path);
     }
 
     /** Returns the ssh options that are needed to reach the path's machine. */

@@ -46,13 +46,15 @@ public record DesiredEngine(String version, String source) {
         Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, Entries.NONE);
         Entries dockerSettings = Entries.NONE.with("source", Values.text(DOCKER_SOURCE));
         Optional<EngineInstaller> dockerInstaller = EngineSources.find(facts, dockerSettings);
-        if (dockerInstaller.isEmpty() || isInstalledBy(defaultInstaller, connection) || !isInstalledBy(dockerInstaller, connection)) {
+        if (dockerInstaller.isEmpty()
+                || isInstalledBy(defaultInstaller, connection)
+                || !isInstalledBy(dockerInstaller, connection)) {
             return new DesiredEngine(LatestEngine.findVersion(host, connection, id), "");
         }
         EngineInstaller installer = dockerInstaller.get();
         connection.runDetached(id, installer.prepare(facts, true), _ -> {});
-        List<String> versions =
-                installer.parseVersions(connection.look(installer.listVersions()).stdout());
+        List<String> versions = installer.parseVersions(
+                connection.look(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
             throw new UserError(host + ": no Docker Engine package is available from " + installer.source());
         }
@@ -61,6 +63,7 @@ public record DesiredEngine(String version, String source) {
 
     private static boolean isInstalledBy(Optional<EngineInstaller> installer, Connection connection)
             throws RemoteException, InterruptedException {
-        return installer.isPresent() && connection.look(installer.get().checkOrigin()).isSuccess();
+        return installer.isPresent()
+                && connection.look(installer.get().checkOrigin()).isSuccess();
     }
 }

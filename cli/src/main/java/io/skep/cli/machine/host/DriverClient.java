@@ -95,7 +95,8 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         }
         String address = machine.text(BLOCK, "IPAddress");
         if (address.isEmpty() && machine.hasLineage()) {
-            throw MachineError.failed("Machine \"" + machine.name() + "\" was not fully created. To resume, run: " + context.program() + " provision " + machine.name());
+            throw MachineError.failed("Machine \"" + machine.name() + "\" was not fully created. To resume, run: "
+                    + context.program() + " provision " + machine.name());
         }
         return address;
     }

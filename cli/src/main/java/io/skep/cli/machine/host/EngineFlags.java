@@ -60,7 +60,8 @@ final class EngineFlags {
     private static final Set<String> DATA_ROOT_FLAGS = Set.of("g", "graph", "data-root");
     private static final String LABEL = "label";
 
-    private static final Set<String> RESERVED_FLAGS = Set.of("H", "host", "tls", "tlsverify", "tlscacert", "tlscert", "tlskey");
+    private static final Set<String> RESERVED_FLAGS =
+            Set.of("H", "host", "tls", "tlsverify", "tlscacert", "tlscert", "tlskey");
 
     /** Maps {@code daemon.json} fields to their dedicated attributes in an {@code engine} block. */
     private static final Map<String, String> DEDICATED_ATTRIBUTES = Map.of(
@@ -118,10 +119,13 @@ final class EngineFlags {
             String value = equalsIndex < 0 ? "true" : option.substring(equalsIndex + 1);
             if (REMOVED_FLAGS.contains(name)) {
                 throw MachineError.failed(
-                        "--engine-opt " + option + ": Docker Engine 23.0 and later does not start with " + name + ". Overlay networks now require swarm mode." + " Remove the option and see docs/guides/legacy-swarm.md.");
+                        "--engine-opt " + option + ": Docker Engine 23.0 and later does not start with " + name
+                                + ". Overlay networks now require swarm mode."
+                                + " Remove the option and see docs/guides/legacy-swarm.md.");
             }
             if (RESERVED_FLAGS.contains(name)) {
-                throw MachineError.failed("--engine-opt " + option + ": skep manages the engine's listen address and TLS certificates. Remove the option.");
+                throw MachineError.failed("--engine-opt " + option
+                        + ": skep manages the engine's listen address and TLS certificates. Remove the option.");
             }
             if (!DATA_ROOT_FLAGS.contains(name) && !name.equals(LABEL)) {
                 add(fields, name, value);
@@ -180,7 +184,8 @@ final class EngineFlags {
     private static Matcher matchOrFail(String regex, String value, String example) {
         Matcher matcher = Pattern.compile(regex).matcher(value);
         if (!matcher.matches()) {
-            throw MachineError.failed("--engine-opt: invalid value \"" + value + "\". Use the format of this example: " + example);
+            throw MachineError.failed(
+                    "--engine-opt: invalid value \"" + value + "\". Use the format of this example: " + example);
         }
         return matcher;
     }

@@ -27,11 +27,16 @@ record GenericMapping(MachineContext context) implements DriverMapping {
         return List.of(
                 MachineFlag.number("generic-engine-port", MachineAccess.DEFAULT_ENGINE_PORT, "Docker engine port")
                         .withEnvVar("GENERIC_ENGINE_PORT"),
-                MachineFlag.text("generic-ip-address", "", "IP Address of machine").withEnvVar("GENERIC_IP_ADDRESS"),
+                MachineFlag.text("generic-ip-address", "", "IP Address of machine")
+                        .withEnvVar("GENERIC_IP_ADDRESS"),
                 MachineFlag.text("generic-ssh-user", "root", "SSH user").withEnvVar("GENERIC_SSH_USER"),
-                MachineFlag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
+                MachineFlag.text(
+                                "generic-ssh-key",
+                                "",
+                                "SSH private key path (if not provided, default SSH key will be used)")
                         .withEnvVar("GENERIC_SSH_KEY"),
-                MachineFlag.number("generic-ssh-port", DEFAULT_SSH_PORT, "SSH port").withEnvVar("GENERIC_SSH_PORT"));
+                MachineFlag.number("generic-ssh-port", DEFAULT_SSH_PORT, "SSH port")
+                        .withEnvVar("GENERIC_SSH_PORT"));
     }
 
     @Override
@@ -86,7 +91,10 @@ record GenericMapping(MachineContext context) implements DriverMapping {
 
     /** Returns the first identity file that ssh would try, or empty if an SSH agent is available. */
     private Optional<Path> defaultKey() {
-        if (!context.commandContext().environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
+        if (!context.commandContext()
+                .environment()
+                .getOrDefault("SSH_AUTH_SOCK", "")
+                .isEmpty()) {
             return Optional.empty();
         }
         return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")

@@ -25,6 +25,8 @@ public record InstallUrlOption(String url) {
 
     /** Returns the custom install script, if the value names one. */
     Optional<InstallUrl> script() {
-        return url.isEmpty() || url.equals(DEFAULT_URL) || isNone() ? Optional.empty() : Optional.of(new InstallUrl(url));
+        return url.isEmpty() || url.equals(DEFAULT_URL) || isNone()
+                ? Optional.empty()
+                : Optional.of(new InstallUrl(url));
     }
 }

@@ -22,11 +22,14 @@ public final class LegacySwarmOptions {
             return;
         }
         if (machine.text(OPTIONS, SWARM, "Discovery").isEmpty()) {
-            throw MachineError.preCreateCheckFailed("Error with pre-create check: \"--swarm requires --swarm-discovery, such as" + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
+            throw MachineError.preCreateCheckFailed(
+                    "Error with pre-create check: \"--swarm requires --swarm-discovery, such as"
+                            + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
         }
         String strategy = machine.text(OPTIONS, SWARM, "Strategy");
         if (!STRATEGIES.contains(strategy)) {
-            throw MachineError.preCreateCheckFailed("Error with pre-create check: \"unknown --swarm-strategy " + strategy + "; use one of " + String.join(", ", STRATEGIES) + "\"");
+            throw MachineError.preCreateCheckFailed("Error with pre-create check: \"unknown --swarm-strategy "
+                    + strategy + "; use one of " + String.join(", ", STRATEGIES) + "\"");
         }
     }
 

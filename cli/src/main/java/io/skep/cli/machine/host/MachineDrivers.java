@@ -58,7 +58,9 @@ public record MachineDrivers(MachineContext context) {
 
     /** Returns the directory with the TLS files that the Docker client needs for the machine's engine. */
     public Path certificateDirectory(MachineConfig machine) {
-        return reader(machine).certificateDirectory(machine).orElseGet(() -> context.store().directory(machine.name()));
+        return reader(machine)
+                .certificateDirectory(machine)
+                .orElseGet(() -> context.store().directory(machine.name()));
     }
 
     /** Returns a TLS client for the machine's engine at the given URL. */

@@ -30,7 +30,8 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
             updateAddress(access);
             return;
         }
-        List<String> command = List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
+        List<String> command =
+                List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
         String lines = scan(command);
         long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
         while (lines.isEmpty() && System.nanoTime() < deadline) {
@@ -38,7 +39,8 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
             lines = scan(command);
         }
         if (lines.isEmpty()) {
-            throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port() + ". Check that the machine is running and that its SSH port is open.");
+            throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port()
+                    + ". Check that the machine is running and that its SSH port is open.");
         }
         context.store().write(file(), lines + "\n");
     }

@@ -137,7 +137,8 @@ public final class MachineLifecycle {
         URI engine = URI.create(client.url(machine));
         await(
                 () -> TcpPortCheck.isOpen(engine.getHost(), engine.getPort()),
-                "is running, but no Docker Engine is listening at " + engine + ". To provision the machine, run: " + context.program() + " provision " + machine.name());
+                "is running, but no Docker Engine is listening at " + engine + ". To provision the machine, run: "
+                        + context.program() + " provision " + machine.name());
     }
 
     private void rebootOverSsh() throws InterruptedException {

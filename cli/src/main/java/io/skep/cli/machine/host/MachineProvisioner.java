@@ -1,6 +1,5 @@
 package io.skep.cli.machine.host;
 
-
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.machine.args.MachineError;
@@ -54,7 +53,9 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     public void upgrade() throws InterruptedException {
         requireSsh();
         String id = "newest-engine-" + context.commandContext().pace().now().toEpochMilli();
-        apply(readSetting("renewal"), withConnection(connection -> DesiredEngine.latest(machine.name(), connection, id)));
+        apply(
+                readSetting("renewal"),
+                withConnection(connection -> DesiredEngine.latest(machine.name(), connection, id)));
     }
 
     /** Reboots the machine, which drops its connections. */
@@ -137,8 +138,8 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
 
     private void runInstallScript(InstallUrl script) throws InterruptedException {
         String id = "install-url-" + context.commandContext().pace().now().toEpochMilli();
-        CommandResult result =
-                withConnection(connection -> connection.runDetached(id, script.install(HostFacts.of(connection)), line -> {
+        CommandResult result = withConnection(connection ->
+                connection.runDetached(id, script.install(HostFacts.of(connection)), line -> {
                     context.out().println("(" + machine.name() + ") " + line);
                     context.out().flush();
                 }));
@@ -180,7 +181,8 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     private MachineError failure(String reason) {
-        return MachineError.failed("Machine \"" + machine.name() + "\": " + reason + ". To resume, run: " + context.program() + " provision " + machine.name());
+        return MachineError.failed("Machine \"" + machine.name() + "\": " + reason + ". To resume, run: "
+                + context.program() + " provision " + machine.name());
     }
 
     private Path directory() {

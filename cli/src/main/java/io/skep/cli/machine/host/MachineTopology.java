@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  *     packaged one is installed
  */
 public record MachineTopology(
-        MachineConfig machine, MachineAccess access, List<Path> caFiles, Path directory, String renewalToken, DesiredEngine desiredEngine) {
+        MachineConfig machine,
+        MachineAccess access,
+        List<Path> caFiles,
+        Path directory,
+        String renewalToken,
+        DesiredEngine desiredEngine) {
 
     /** The name of the host resource in the topology, which is the same for every machine. */
     static final String HOST = "machine";
@@ -76,7 +81,10 @@ public record MachineTopology(
         putIfNotEmpty(
                 engine,
                 "source",
-                desiredEngine.version().isEmpty() && InstallUrlOption.of(machine).isNone() ? "none" : desiredEngine.source());
+                desiredEngine.version().isEmpty()
+                                && InstallUrlOption.of(machine).isNone()
+                        ? "none"
+                        : desiredEngine.source());
         if (machine.hasLineage() && machine.driverName().equals(VirtualBoxMapping.NAME)) {
             // As on boot2docker, scripts can run docker over ssh without sudo.
             putIfNotEmpty(engine, "users", List.of(access.user()));

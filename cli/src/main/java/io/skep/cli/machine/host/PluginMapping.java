@@ -79,7 +79,13 @@ final class PluginMapping implements DriverMapping {
             case Numeric number -> number.plain();
             default -> "";
         };
-        return new MachineFlag(flag.name(), "", kind(flag.kind()), defaultValue, String.join(", $", flag.environmentVariables()), flag.usage());
+        return new MachineFlag(
+                flag.name(),
+                "",
+                kind(flag.kind()),
+                defaultValue,
+                String.join(", $", flag.environmentVariables()),
+                flag.usage());
     }
 
     private static MachineFlag.Kind kind(PluginFlag.Kind kind) {
@@ -102,7 +108,8 @@ final class PluginMapping implements DriverMapping {
         }
         for (PluginFlag flag : pluginFlags) {
             options = options.with(
-                    flag.name(), flag.encode(value(arguments, flag, context.commandContext().environment())));
+                    flag.name(),
+                    flag.encode(value(arguments, flag, context.commandContext().environment())));
         }
         return options;
     }

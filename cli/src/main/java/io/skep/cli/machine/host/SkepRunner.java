@@ -1,7 +1,8 @@
 package io.skep.cli.machine.host;
 
-import java.util.List;
 import io.skep.cli.context.CommandContext;
+import java.util.List;
+
 /** Runs a skep command in this process. The machine commands provision a machine by applying a generated topology. */
 @FunctionalInterface
 public interface SkepRunner {

@@ -52,8 +52,9 @@ public record StoreCertificates(MachineContext context) {
         Path key = caKey();
         if (!Files.exists(certificate)) {
             if (Files.exists(key)) {
-                throw MachineError.failed(
-                        "The certificate authority key already exists at " + key + ", but its certificate is missing from " + certificate + ". Restore the certificate, or move the key to create a new certificate authority.");
+                throw MachineError.failed("The certificate authority key already exists at " + key
+                        + ", but its certificate is missing from " + certificate
+                        + ". Restore the certificate, or move the key to create a new certificate authority.");
             }
             createCa();
         }
@@ -84,14 +85,23 @@ public record StoreCertificates(MachineContext context) {
      */
     public void copyTo(MachineConfig machine) {
         Path directory = context.store().directory(machine.name());
-        context.store().write(directory.resolve("ca.pem"), readFile(context.certificate(machine, "tls-ca-cert", "ca.pem")));
-        context.store().write(directory.resolve("cert.pem"), readFile(context.certificate(machine, "tls-client-cert", "cert.pem")));
-        context.store().write(directory.resolve("key.pem"), readFile(context.certificate(machine, "tls-client-key", "key.pem")));
+        context.store()
+                .write(directory.resolve("ca.pem"), readFile(context.certificate(machine, "tls-ca-cert", "ca.pem")));
+        context.store()
+                .write(
+                        directory.resolve("cert.pem"),
+                        readFile(context.certificate(machine, "tls-client-cert", "cert.pem")));
+        context.store()
+                .write(
+                        directory.resolve("key.pem"),
+                        readFile(context.certificate(machine, "tls-client-key", "key.pem")));
     }
 
     private void requireUnexpiredCa() {
         expiration(caCertificate()).ifPresent(expiration -> {
-            throw MachineError.failed("The certificate authority " + caCertificate() + " " + expiration + ". To replace it, run `" + context.program() + " regenerate-certs --client-certs` with the names of all machines.");
+            throw MachineError.failed(
+                    "The certificate authority " + caCertificate() + " " + expiration + ". To replace it, run `"
+                            + context.program() + " regenerate-certs --client-certs` with the names of all machines.");
         });
     }
 
@@ -111,8 +121,8 @@ public record StoreCertificates(MachineContext context) {
 
     private void createCa() {
         context.out().println("Creating CA: " + caCertificate());
-        StoreAuthority ca =
-                StoreAuthority.create(user(), VALIDITY, context.commandContext().pace().now());
+        StoreAuthority ca = StoreAuthority.create(
+                user(), VALIDITY, context.commandContext().pace().now());
         context.store().write(caKey(), ca.key());
         context.store().write(caCertificate(), ca.certificate());
     }
@@ -120,12 +130,13 @@ public record StoreCertificates(MachineContext context) {
     private void createClientCertificate() {
         context.out().println("Creating client certificate: " + clientCertificate());
         try {
-            StoreAuthority.CertificateAndKey client =
-                    loadCa().issueClient(user(), VALIDITY, context.commandContext().pace().now());
+            StoreAuthority.CertificateAndKey client = loadCa().issueClient(
+                            user(), VALIDITY, context.commandContext().pace().now());
             context.store().write(clientKey(), client.key());
             context.store().write(clientCertificate(), client.certificate());
         } catch (IOException e) {
-            throw MachineError.failed("cannot sign the client certificate with " + caCertificate() + " and " + caKey() + ": " + e.getMessage());
+            throw MachineError.failed("cannot sign the client certificate with " + caCertificate() + " and " + caKey()
+                    + ": " + e.getMessage());
         }
     }
 

@@ -36,7 +36,8 @@ import java.util.TreeMap;
  *
  * @param configuredPlugin the process that was configured for this machine, if the machine is new
  */
-record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configuredPlugin)
+record StoredPluginDriver(
+        MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configuredPlugin)
         implements Driver, PowerControl, Restartable, StatusReporter {
     private static final String PENDING = "Making";
     private static final String OPTIONS = "Options";
@@ -86,7 +87,8 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
             HostTrust trust = new HostTrust.KnownHosts(new MachineHostKey(context, machine).file());
             endpoint = Optional.of(new Endpoint(login.address(), login.port(), login.user(), key, trust));
         }
-        return new Found(machine.name(), endpoint.isPresent() && !isPending(), endpoint, Optional.empty(), Entries.NONE);
+        return new Found(
+                machine.name(), endpoint.isPresent() && !isPending(), endpoint, Optional.empty(), Entries.NONE);
     }
 
     /** A plugin cannot resume a creation, so a partial host is replaced. A complete host is left as it is, even if stopped. */
@@ -151,7 +153,9 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
 
     private void warnOfOrphan() {
         context.err()
-                .println("WARNING: the plugin exited while it was creating \"" + machine.name() + "\". skep is removing the host that the plugin had reported." + " Check your provider for another machine with this name.");
+                .println("WARNING: the plugin exited while it was creating \"" + machine.name()
+                        + "\". skep is removing the host that the plugin had reported."
+                        + " Check your provider for another machine with this name.");
     }
 
     @Override
@@ -216,7 +220,11 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
             Login login = plugin.login();
             int port = URI.create(plugin.url()).getPort();
             return new MachineAccess(
-                    login.address(), login.port(), login.user(), login.key(), port < 0 ? MachineAccess.DEFAULT_ENGINE_PORT : port);
+                    login.address(),
+                    login.port(),
+                    login.user(),
+                    login.key(),
+                    port < 0 ? MachineAccess.DEFAULT_ENGINE_PORT : port);
         }
     }
 
@@ -243,7 +251,9 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
         while (plugin.power() != desired) {
             if (System.nanoTime() > deadline) {
                 throw new RemoteException(
-                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after " + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: " + MachineState.of(plugin.power()),
+                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after "
+                                + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: "
+                                + MachineState.of(plugin.power()),
                         false);
             }
             Thread.sleep(POLL_INTERVAL);

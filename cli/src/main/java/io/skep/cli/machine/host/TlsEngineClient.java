@@ -65,8 +65,10 @@ public record TlsEngineClient(String host, Path caCertificate, Path certificate,
                             .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            String version =
-                    JsonMapper.shared().readTree(response.body()).path("Version").asString("");
+            String version = JsonMapper.shared()
+                    .readTree(response.body())
+                    .path("Version")
+                    .asString("");
             if (version.isEmpty()) {
                 throw new IOException(host + " returned HTTP status " + response.statusCode() + " without a version");
             }
@@ -94,7 +96,11 @@ public record TlsEngineClient(String host, Path caCertificate, Path certificate,
         trustManagers.init(trustStore);
         KeyStore keyStore = KeyStore.getInstance("PKCS12");
         keyStore.load(null, noPassword);
-        keyStore.setKeyEntry("own", readPrivateKey(key), noPassword, readCertificates(certificate).toArray(Certificate[]::new));
+        keyStore.setKeyEntry(
+                "own",
+                readPrivateKey(key),
+                noPassword,
+                readCertificates(certificate).toArray(Certificate[]::new));
         KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keyManagers.init(keyStore, noPassword);
         SSLContext context = SSLContext.getInstance("TLS");

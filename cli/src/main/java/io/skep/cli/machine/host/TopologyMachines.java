@@ -52,7 +52,9 @@ public final class TopologyMachines implements MachineReader {
 
     /** Returns the error for a command that would modify a host of a topology. */
     public static MachineError readOnlyError(MachineConfig machine) {
-        return MachineError.failed("\"" + machine.name() + "\" is managed by a topology as " + machine.text(BLOCK, "Address") + ". To change it, edit the topology and run `skep apply`." + " To power it off or on, run `skep stop`, `skep start` or `skep restart`.");
+        return MachineError.failed("\"" + machine.name() + "\" is managed by a topology as "
+                + machine.text(BLOCK, "Address") + ". To change it, edit the topology and run `skep apply`."
+                + " To power it off or on, run `skep stop`, `skep start` or `skep restart`.");
     }
 
     /** Returns all hosts in the state, sorted by name, or an empty list if there is no state. */

@@ -34,14 +34,18 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                                     .withEnvVar("VIRTUALBOX_MEMORY_SIZE"),
                             MachineFlag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
                                     .withEnvVar("VIRTUALBOX_DISK_SIZE"),
-                            MachineFlag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
+                            MachineFlag.text(
+                                            "virtualbox-image",
+                                            "",
+                                            "File or URL of a cloud image; Debian 13's by default")
                                     .withEnvVar("VIRTUALBOX_IMAGE"),
                             MachineFlag.text(
                                             "virtualbox-share-folder",
                                             "",
                                             "Directory to share, as dir:name; it is mounted at /name")
                                     .withEnvVar("VIRTUALBOX_SHARE_FOLDER"),
-                            MachineFlag.bool("virtualbox-no-share", "Do not share a directory").withEnvVar("VIRTUALBOX_NO_SHARE")),
+                            MachineFlag.bool("virtualbox-no-share", "Do not share a directory")
+                                    .withEnvVar("VIRTUALBOX_NO_SHARE")),
                     Stream.of(
                                     "boot2docker-url",
                                     "import-boot2docker-vm",
@@ -64,17 +68,17 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     @Override
     public void configure(MachineConfig machine, ParsedArguments arguments) {
         FLAGS.stream()
-                .filter(flag ->
-                        flag.usage().equals(IGNORED_USAGE) && !arguments.explicitValues(flag.name()).isEmpty())
-                .forEach(
-                        flag -> context.err()
-                                .println(
-                                        "WARNING: --" + flag.name() + " is ignored. The machine boots from a cloud image, and skep selects its network."));
+                .filter(flag -> flag.usage().equals(IGNORED_USAGE)
+                        && !arguments.explicitValues(flag.name()).isEmpty())
+                .forEach(flag -> context.err()
+                        .println("WARNING: --" + flag.name()
+                                + " is ignored. The machine boots from a cloud image, and skep selects its network."));
         int cpus = arguments.number("virtualbox-cpu-count");
         String image = arguments.text("virtualbox-image");
         String share = arguments.bool("virtualbox-no-share") ? "" : arguments.text("virtualbox-share-folder");
         if (!share.isEmpty() && !share.matches(".+:[^:]+")) {
-            throw MachineError.failed("--virtualbox-share-folder must have the format dir:name, such as /home/me/src:src");
+            throw MachineError.failed(
+                    "--virtualbox-share-folder must have the format dir:name, such as /home/me/src:src");
         }
         machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, BLOCK, "CPU");
         machine.put(arguments.number("virtualbox-memory"), BLOCK, "Memory");

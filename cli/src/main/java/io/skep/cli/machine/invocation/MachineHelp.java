@@ -1,19 +1,5 @@
 package io.skep.cli.machine.invocation;
 
-
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.machine.args.MachineError;
-import io.skep.cli.machine.args.MachineUsageException;
-import io.skep.cli.machine.args.ParsedArguments;
-import io.skep.cli.machine.command.MachineCreateCommand;
-import io.skep.cli.machine.invocation.MachineCommand;
-import io.skep.cli.machine.invocation.MachineInvocation;
-import io.skep.plans.failure.UserError;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Optional;
-
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.machine.args.MachineFlag;
 import java.io.PrintWriter;

@@ -1,11 +1,11 @@
 package io.skep.cli.machine.invocation;
 
-import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.MachineContext;
+import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.machine.host.TopologyMachines;
 import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public record MachineInvocation(
         List<String> commandLine,
         CommandContext commandContext,
         Optional<Path> topology,
- SkepRunner skep)
+        SkepRunner skep)
         implements MachineContext {
 
     /** The machine name that is used if the command line gives none. */
@@ -91,7 +91,8 @@ public record MachineInvocation(
         if (store().exists(DEFAULT_MACHINE)) {
             return List.of(DEFAULT_MACHINE);
         }
-        throw MachineError.failed("Error: No machine name(s) specified and no \"" + DEFAULT_MACHINE + "\" machine exists");
+        throw MachineError.failed(
+                "Error: No machine name(s) specified and no \"" + DEFAULT_MACHINE + "\" machine exists");
     }
 
     /** Prints the command's help. */

@@ -17,8 +17,9 @@ public final class YesNoPrompt {
         invocation.out().print(question + " (y/n): ");
         invocation.out().flush();
         try {
-            String answer =
-                    new BufferedReader(new InputStreamReader(invocation.commandContext().in(), StandardCharsets.UTF_8)).readLine();
+            String answer = new BufferedReader(
+                            new InputStreamReader(invocation.commandContext().in(), StandardCharsets.UTF_8))
+                    .readLine();
             return Objects.requireNonNullElse(answer, "")
                     .strip()
                     .toLowerCase(Locale.ROOT)

@@ -69,7 +69,8 @@ public final class GoJson {
         Map<String, @Nullable Object> fields = sortKeys ? new TreeMap<>() : new LinkedHashMap<>();
         map.forEach((name, value) -> fields.put(String.valueOf(name), value));
         out.append('{');
-        Iterator<Map.Entry<String, @Nullable Object>> entries = fields.entrySet().iterator();
+        Iterator<Map.Entry<String, @Nullable Object>> entries =
+                fields.entrySet().iterator();
         while (entries.hasNext()) {
             Map.Entry<String, @Nullable Object> entry = entries.next();
             newLine(depth + 1);
@@ -115,12 +116,7 @@ public final class GoJson {
                 case '\r' -> out.append("\\r");
                 case '\t' -> out.append("\\t");
                 default -> {
-                    boolean escaped = c < ' '
-                            || c == '<'
-                            || c == '>'
-                            || c == '&'
-                            || c == '\u2028'
-                            || c == '\u2029';
+                    boolean escaped = c < ' ' || c == '<' || c == '>' || c == '&' || c == '\u2028' || c == '\u2029';
                     out.append(escaped ? String.format("\\u%04x", (int) c) : String.valueOf(c));
                 }
             }

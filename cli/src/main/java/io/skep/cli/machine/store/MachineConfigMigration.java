@@ -15,13 +15,18 @@ final class MachineConfigMigration {
      * Returns the document with its paths pointing into this store, even if the machine's directory was copied from
      * another store. Fails unless the config version is 3.
      */
-    static Map<String, @Nullable Object> migrate(Map<String, @Nullable Object> document, Path file, MachineStore store) {
+    static Map<String, @Nullable Object> migrate(
+            Map<String, @Nullable Object> document, Path file, MachineStore store) {
         int version = document.get("ConfigVersion") instanceof Number number ? number.intValue() : 0;
         if (version > MachineStore.CONFIG_VERSION) {
-            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ", but this version of skep supports only up to version " + MachineStore.CONFIG_VERSION + ". Use a newer version of skep.");
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version
+                    + ", but this version of skep supports only up to version " + MachineStore.CONFIG_VERSION
+                    + ". Use a newer version of skep.");
         }
         if (version < MachineStore.CONFIG_VERSION) {
-            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ". Run any docker-machine 0.16 command on this machine once to migrate it to version " + MachineStore.CONFIG_VERSION + ".");
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version
+                    + ". Run any docker-machine 0.16 command on this machine once to migrate it to version "
+                    + MachineStore.CONFIG_VERSION + ".");
         }
         Object storedRoot = document.get("Driver") instanceof Map<?, ?> driver ? driver.get("StorePath") : null;
         String newRoot = store.root().toString();
@@ -41,7 +46,9 @@ final class MachineConfigMigration {
         return switch (value) {
             case Map<?, ?> map -> rebase(map, oldRoot, newRoot);
             case List<?> list ->
-                list.stream().map(element -> rebaseValue(element, oldRoot, newRoot)).toList();
+                list.stream()
+                        .map(element -> rebaseValue(element, oldRoot, newRoot))
+                        .toList();
             case String path
             when path.equals(oldRoot) || path.startsWith(oldRoot + "/") -> newRoot + path.substring(oldRoot.length());
             case null, default -> value;

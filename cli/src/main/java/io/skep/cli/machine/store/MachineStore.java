@@ -45,7 +45,10 @@ public record MachineStore(Path root) {
     /** Returns whether a machine with this name exists. */
     public boolean exists(String name) {
         try {
-            return !name.isEmpty() && !name.startsWith(".") && !name.contains("/") && Files.isDirectory(directory(name));
+            return !name.isEmpty()
+                    && !name.startsWith(".")
+                    && !name.contains("/")
+                    && Files.isDirectory(directory(name));
         } catch (InvalidPathException e) {
             return false;
         }
@@ -60,7 +63,8 @@ public record MachineStore(Path root) {
         }
         Path file = directory(name).resolve("config.json");
         try {
-            return new MachineConfig(name, MachineConfigMigration.migrate(GoJson.parseObject(Files.readString(file)), file, this));
+            return new MachineConfig(
+                    name, MachineConfigMigration.migrate(GoJson.parseObject(Files.readString(file)), file, this));
         } catch (JacksonException e) {
             throw MachineError.failed(
                     "Error loading host \"" + name + "\": " + file + " is not JSON: " + e.getOriginalMessage());

@@ -44,7 +44,10 @@ public final class GoTemplate {
     }
 
     private void renderNodes(
-            List<GoTemplateNode> body, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder out) {
+            List<GoTemplateNode> body,
+            @Nullable Object dot,
+            Map<String, @Nullable Object> variables,
+            StringBuilder out) {
         for (GoTemplateNode node : body) {
             switch (node) {
                 case GoTemplateNode.Text(var literal) -> out.append(literal);
@@ -69,7 +72,10 @@ public final class GoTemplate {
     }
 
     private void renderLoop(
-            GoTemplateNode.Loop loop, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder out) {
+            GoTemplateNode.Loop loop,
+            @Nullable Object dot,
+            Map<String, @Nullable Object> variables,
+            StringBuilder out) {
         Map<Object, @Nullable Object> elements = elements(evaluate(loop.pipeline(), dot, variables));
         if (elements.isEmpty()) {
             renderNodes(loop.otherwise(), dot, variables, out);
@@ -97,12 +103,14 @@ public final class GoTemplate {
                     elements.put(i, list.get(i));
                 }
             }
-            default -> throw new GoTemplateException("template: range can't iterate over " + GoValueFormat.format(value));
+            default ->
+                throw new GoTemplateException("template: range can't iterate over " + GoValueFormat.format(value));
         }
         return elements;
     }
 
-    private @Nullable Object evaluate(Pipeline pipeline, @Nullable Object dot, Map<String, @Nullable Object> variables) {
+    private @Nullable Object evaluate(
+            Pipeline pipeline, @Nullable Object dot, Map<String, @Nullable Object> variables) {
         Optional<Object> piped = Optional.empty();
         boolean first = true;
         for (Command command : pipeline.commands()) {

@@ -84,11 +84,14 @@ final class GoTemplateFunctions {
             case "join" -> {
                 Object list = argument(name, args, 2, 0);
                 yield list instanceof List<?> elements
-                        ? elements.stream().map(GoValueFormat::format).collect(Collectors.joining(GoValueFormat.format(args.get(1))))
+                        ? elements.stream()
+                                .map(GoValueFormat::format)
+                                .collect(Collectors.joining(GoValueFormat.format(args.get(1))))
                         : GoValueFormat.format(list);
             }
             case "split" ->
-                Arrays.asList(GoValueFormat.format(argument(name, args, 2, 0)).split(Pattern.quote(GoValueFormat.format(args.get(1))), -1));
+                Arrays.asList(GoValueFormat.format(argument(name, args, 2, 0))
+                        .split(Pattern.quote(GoValueFormat.format(args.get(1))), -1));
             case "lower" -> GoValueFormat.format(argument(name, args, 1, 0)).toLowerCase(Locale.ROOT);
             case "upper" -> GoValueFormat.format(argument(name, args, 1, 0)).toUpperCase(Locale.ROOT);
             case "title" -> {
@@ -101,8 +104,8 @@ final class GoTemplateFunctions {
 
     private static @Nullable Object argument(String name, List<@Nullable Object> args, int required, int position) {
         if (args.size() < required) {
-            throw new GoTemplateException("template: :1:2: executing \"\" at <" + name + ">: wrong number of args for " + name
-                    + ": want " + required + " got " + args.size());
+            throw new GoTemplateException("template: :1:2: executing \"\" at <" + name + ">: wrong number of args for "
+                    + name + ": want " + required + " got " + args.size());
         }
         return args.get(position);
     }
@@ -157,7 +160,8 @@ final class GoTemplateFunctions {
                 case List<?> list -> {
                     int position = index instanceof Number number ? number.intValue() : -1;
                     if (position < 0 || position >= list.size()) {
-                        throw new GoTemplateException("template: :1: error calling index: index out of range: " + index);
+                        throw new GoTemplateException(
+                                "template: :1: error calling index: index out of range: " + index);
                     }
                     yield list.get(position);
                 }

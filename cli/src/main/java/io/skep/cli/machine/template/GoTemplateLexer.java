@@ -102,7 +102,9 @@ final class GoTemplateLexer {
             return new GoTemplateToken(Kind.PUNCTUATION, ":=");
         }
         boolean number = Character.isDigit(first)
-                || ((first == '-' || first == '+') && position < text.length() && Character.isDigit(text.charAt(position)));
+                || ((first == '-' || first == '+')
+                        && position < text.length()
+                        && Character.isDigit(text.charAt(position)));
         while (position < text.length() && isTokenPart(text.charAt(position), number)) {
             position++;
         }
@@ -111,7 +113,10 @@ final class GoTemplateLexer {
             return new GoTemplateToken(Kind.NUMBER, word);
         }
         return switch (first) {
-            case '.' -> word.length() == 1 ? new GoTemplateToken(Kind.DOT, word) : new GoTemplateToken(Kind.FIELD, word.substring(1));
+            case '.' ->
+                word.length() == 1
+                        ? new GoTemplateToken(Kind.DOT, word)
+                        : new GoTemplateToken(Kind.FIELD, word.substring(1));
             case '$' -> new GoTemplateToken(Kind.VARIABLE, word);
             default -> {
                 if (!Character.isLetter(first) && first != '_') {

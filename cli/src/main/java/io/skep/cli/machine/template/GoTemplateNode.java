@@ -17,10 +17,12 @@ sealed interface GoTemplateNode {
      *
      * @param setsDot true for {@code with}, which sets dot to the pipeline's result
      */
-    record Branch(boolean setsDot, Pipeline pipeline, List<GoTemplateNode> then, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
+    record Branch(boolean setsDot, Pipeline pipeline, List<GoTemplateNode> then, List<GoTemplateNode> otherwise)
+            implements GoTemplateNode {}
 
     /** A {@code range} action. Renders the body for each element, or {@code otherwise} if there are no elements. */
-    record Loop(Pipeline pipeline, List<GoTemplateNode> body, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
+    record Loop(Pipeline pipeline, List<GoTemplateNode> body, List<GoTemplateNode> otherwise)
+            implements GoTemplateNode {}
 
     /**
      * A sequence of commands, each of which receives the previous result as its last argument.

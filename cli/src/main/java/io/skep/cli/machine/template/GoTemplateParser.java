@@ -146,7 +146,8 @@ final class GoTemplateParser {
                     case "nil" -> new Operand.Literal(Optional.empty());
                     default -> {
                         if (!GoTemplateFunctions.isKnown(token.text())) {
-                            throw new GoTemplateException("template: :1: function \"" + token.text() + "\" not defined");
+                            throw new GoTemplateException(
+                                    "template: :1: function \"" + token.text() + "\" not defined");
                         }
                         yield new Operand.Function(token.text());
                     }

@@ -28,7 +28,8 @@ final class GoValueFormat {
                         .map(each -> each.getKey() + ":" + formatNested(each.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
             }
-            case List<?> list -> list.stream().map(GoValueFormat::formatNested).collect(Collectors.joining(" ", "[", "]"));
+            case List<?> list ->
+                list.stream().map(GoValueFormat::formatNested).collect(Collectors.joining(" ", "[", "]"));
             case Number number -> formatNumber(number);
             default -> value.toString();
         };

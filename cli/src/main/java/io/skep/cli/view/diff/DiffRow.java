@@ -12,7 +12,8 @@ public sealed interface DiffRow {
     record Leaf(String symbol, String name, String text, boolean forcesReplacement) implements DiffRow {}
 
     /** A value that contains further rows, such as {@code ~ update = { ... }}. A list element has an empty name. */
-    record Group(String symbol, String name, String open, List<DiffRow> rows, String close, boolean forcesReplacement) implements DiffRow {
+    record Group(String symbol, String name, String open, List<DiffRow> rows, String close, boolean forcesReplacement)
+            implements DiffRow {
         public Group {
             rows = List.copyOf(rows);
         }

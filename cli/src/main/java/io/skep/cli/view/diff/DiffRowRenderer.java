@@ -33,15 +33,23 @@ public final class DiffRowRenderer {
                             symbol,
                             name,
                             width,
-                            highlightArrows(ControlCharacters.escape(text)) + replacementNote(forcesReplacement) + trailingComma(name));
-                case DiffRow.Line(String symbol, String text) -> writeLine(column, symbol, ControlCharacters.escape(text));
+                            highlightArrows(ControlCharacters.escape(text))
+                                    + replacementNote(forcesReplacement)
+                                    + trailingComma(name));
+                case DiffRow.Line(String symbol, String text) ->
+                    writeLine(column, symbol, ControlCharacters.escape(text));
                 case DiffRow.Hidden(int count, String noun) ->
                     writeLine(
                             column,
                             " ",
                             style.faint("# (" + count + " unchanged " + noun + (count == 1 ? "" : "s") + " hidden)"));
                 case DiffRow.Group group -> {
-                    writeLine(column, group.symbol(), group.name(), width, group.open() + replacementNote(group.forcesReplacement()));
+                    writeLine(
+                            column,
+                            group.symbol(),
+                            group.name(),
+                            width,
+                            group.open() + replacementNote(group.forcesReplacement()));
                     write(group.rows(), column + INDENT);
                     writeLine(column, group.symbol().isEmpty() ? "" : " ", group.close() + trailingComma(group.name()));
                 }

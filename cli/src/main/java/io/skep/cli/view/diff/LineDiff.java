@@ -28,12 +28,15 @@ final class LineDiff {
         int beforeIndex = 0;
         int afterIndex = 0;
         while (beforeIndex < before.size() || afterIndex < after.size()) {
-            if (beforeIndex < before.size() && afterIndex < after.size() && before.get(beforeIndex).equals(after.get(afterIndex))) {
+            if (beforeIndex < before.size()
+                    && afterIndex < after.size()
+                    && before.get(beforeIndex).equals(after.get(afterIndex))) {
                 rows.add(rowFactory.apply(" ", after.get(afterIndex)));
                 beforeIndex++;
                 afterIndex++;
             } else if (beforeIndex < before.size()
-                    && (afterIndex == after.size() || common[beforeIndex + 1][afterIndex] >= common[beforeIndex][afterIndex + 1])) {
+                    && (afterIndex == after.size()
+                            || common[beforeIndex + 1][afterIndex] >= common[beforeIndex][afterIndex + 1])) {
                 rows.add(rowFactory.apply("-", before.get(beforeIndex++)));
             } else {
                 rows.add(rowFactory.apply("+", after.get(afterIndex++)));

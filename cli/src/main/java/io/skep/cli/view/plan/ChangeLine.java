@@ -64,6 +64,8 @@ final class ChangeLine {
         List<String> names =
                 differences.stream().map(Difference::path).distinct().toList();
         String listed = String.join(", ", names.subList(0, Math.min(MAX_ATTRIBUTE_NAMES, names.size())));
-        return names.size() > MAX_ATTRIBUTE_NAMES ? listed + " and " + (names.size() - MAX_ATTRIBUTE_NAMES) + " more" : listed;
+        return names.size() > MAX_ATTRIBUTE_NAMES
+                ? listed + " and " + (names.size() - MAX_ATTRIBUTE_NAMES) + " more"
+                : listed;
     }
 }

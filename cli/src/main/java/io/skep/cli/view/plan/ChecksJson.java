@@ -18,7 +18,8 @@ final class ChecksJson {
     static List<JsonWriter.Fields> of(Plan plan) {
         List<JsonWriter.Fields> checks = new ArrayList<>();
         plan.metadata().conditions().forEach((address, conditions) -> {
-            List<Condition> allConditions = Stream.concat(conditions.preconditions().stream(), conditions.postconditions().stream())
+            List<Condition> allConditions = Stream.concat(
+                            conditions.preconditions().stream(), conditions.postconditions().stream())
                     .toList();
             checks.add(checkJson(resourceAddress(address), address.toString(), allConditions));
         });
@@ -42,7 +43,8 @@ final class ChecksJson {
                 .with("to_display", address.block().toString());
     }
 
-    private static JsonWriter.Fields checkJson(JsonWriter.Fields address, String displayName, List<Condition> conditions) {
+    private static JsonWriter.Fields checkJson(
+            JsonWriter.Fields address, String displayName, List<Condition> conditions) {
         String status = status(conditions);
         List<JsonWriter.Fields> problems = conditions.stream()
                 .filter(each -> each.verdict() == Condition.Verdict.FAILS)
@@ -52,7 +54,10 @@ final class ChecksJson {
                 .with("address", JsonWriter.object().with("to_display", displayName))
                 .with("status", status)
                 .withIf(!problems.isEmpty(), "problems", problems);
-        return JsonWriter.object().with("address", address).with("status", status).with("instances", List.of(instance));
+        return JsonWriter.object()
+                .with("address", address)
+                .with("status", status)
+                .with("instances", List.of(instance));
     }
 
     private static String status(List<Condition> conditions) {

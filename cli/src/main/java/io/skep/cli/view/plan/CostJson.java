@@ -12,10 +12,12 @@ public final class CostJson {
 
     /** Returns the value of the {@code costs} field. */
     public static JsonWriter.Fields of(FleetCost cost) {
-        List<JsonWriter.Fields> kinds = cost.groups().stream().map(CostJson::kind).toList();
+        List<JsonWriter.Fields> kinds =
+                cost.groups().stream().map(CostJson::kind).toList();
         List<JsonWriter.Fields> unpriced = cost.unpriced().entrySet().stream()
-                .map(host ->
-                        JsonWriter.object().with("address", host.getKey().toString()).with("driver", host.getValue()))
+                .map(host -> JsonWriter.object()
+                        .with("address", host.getKey().toString())
+                        .with("driver", host.getValue()))
                 .toList();
         return JsonWriter.object()
                 .with("currency", cost.prices().currency())
@@ -33,6 +35,8 @@ public final class CostJson {
     }
 
     private static JsonWriter.Fields amounts(BigDecimal before, BigDecimal after) {
-        return JsonWriter.object().with("before", before.stripTrailingZeros()).with("after", after.stripTrailingZeros());
+        return JsonWriter.object()
+                .with("before", before.stripTrailingZeros())
+                .with("after", after.stripTrailingZeros());
     }
 }

@@ -30,17 +30,25 @@ public final class CostView {
             addRow(table, kind.price().describe(), kind.before(), kind.after(), kind.costBefore(), kind.costAfter());
         }
         addRow(table, "total", hostsBefore, hostsAfter, cost.totalBefore(), cost.totalAfter());
-        String heading = "Monthly host cost in " + cost.prices().currency() + ", based on " + cost.prices().file() + ":";
+        String heading = "Monthly host cost in " + cost.prices().currency() + ", based on "
+                + cost.prices().file() + ":";
         return "\n" + style.bold(heading) + "\n\n" + table.render().indent(2) + renderUnpriced(cost.unpriced());
     }
 
     /** Returns the totals on one line. */
     public static String summary(FleetCost cost) {
-        return "Monthly host cost in " + cost.prices().currency() + ": " + formatAmount(cost.totalBefore()) + " before, " + formatAmount(cost.totalAfter()) + " after";
+        return "Monthly host cost in " + cost.prices().currency() + ": " + formatAmount(cost.totalBefore())
+                + " before, " + formatAmount(cost.totalAfter()) + " after";
     }
 
-    private static void addRow(Table table, String kind, int hostsBefore, int hostsAfter, BigDecimal costBefore, BigDecimal costAfter) {
-        table.addRow(kind, Integer.toString(hostsBefore), Integer.toString(hostsAfter), formatAmount(costBefore), formatAmount(costAfter));
+    private static void addRow(
+            Table table, String kind, int hostsBefore, int hostsAfter, BigDecimal costBefore, BigDecimal costAfter) {
+        table.addRow(
+                kind,
+                Integer.toString(hostsBefore),
+                Integer.toString(hostsAfter),
+                formatAmount(costBefore),
+                formatAmount(costAfter));
     }
 
     private static String renderUnpriced(SortedMap<Address, String> hosts) {
@@ -52,7 +60,8 @@ public final class CostView {
                 .map(host -> host.getKey() + " (" + host.getValue() + ")")
                 .toList();
         int omitted = hosts.size() - listed.size();
-        return "\nNot included because no price is listed: " + String.join(", ", listed) + (omitted == 0 ? "" : " and " + omitted + " more") + ".\n";
+        return "\nNot included because no price is listed: " + String.join(", ", listed)
+                + (omitted == 0 ? "" : " and " + omitted + " more") + ".\n";
     }
 
     private static String formatAmount(BigDecimal exact) {

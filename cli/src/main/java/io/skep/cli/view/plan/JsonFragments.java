@@ -161,7 +161,9 @@ public final class JsonFragments {
                 .with("highlight_end_offset", Math.max(start, end))
                 .with(
                         "values",
-                        diagnostic.values().stream().map(JsonFragments::valueJson).toList());
+                        diagnostic.values().stream()
+                                .map(JsonFragments::valueJson)
+                                .toList());
     }
 
     private static JsonWriter.Fields valueJson(DiagnosticValue value) {

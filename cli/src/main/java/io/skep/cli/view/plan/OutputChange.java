@@ -23,7 +23,8 @@ record OutputChange(String name, String action, Value before, Value after) {
         OutputComparison comparison = new OutputComparison(plan.lineage());
         plan.outputs().forEach((name, after) -> {
             Value before = priorOutputs.getOrDefault(name, Value.NOTHING);
-            String action = comparison.isEqual(before, after) ? "no-op" : before instanceof Value.Nothing ? "create" : "update";
+            String action =
+                    comparison.isEqual(before, after) ? "no-op" : before instanceof Value.Nothing ? "create" : "update";
             changes.add(new OutputChange(name, action, before, after));
         });
         priorOutputs.forEach((name, before) -> {

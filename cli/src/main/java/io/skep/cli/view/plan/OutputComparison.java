@@ -32,11 +32,13 @@ final class OutputComparison {
         if (prior instanceof Entries(var priorValues) && planned instanceof Entries(var plannedValues)) {
             return priorValues.keySet().equals(plannedValues.keySet())
                     && priorValues.entrySet().stream()
-                            .allMatch(each -> isEqual(each.getValue(), plannedValues.getOrDefault(each.getKey(), Value.NOTHING)));
+                            .allMatch(each ->
+                                    isEqual(each.getValue(), plannedValues.getOrDefault(each.getKey(), Value.NOTHING)));
         }
         if (prior instanceof Items(var priorValues) && planned instanceof Items(var plannedValues)) {
             return priorValues.size() == plannedValues.size()
-                    && IntStream.range(0, priorValues.size()).allMatch(i -> isEqual(priorValues.get(i), plannedValues.get(i)));
+                    && IntStream.range(0, priorValues.size())
+                            .allMatch(i -> isEqual(priorValues.get(i), plannedValues.get(i)));
         }
         return prior.equals(planned);
     }

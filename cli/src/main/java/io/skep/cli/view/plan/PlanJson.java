@@ -54,7 +54,9 @@ public final class PlanJson {
         prior.ifPresent(state -> document.with("prior_state", stateDocument(state)));
         List<JsonWriter.Fields> checks = ChecksJson.of(plan);
         document.withIf(!checks.isEmpty(), "checks", checks);
-        return document.with("applyable", !plan.isEmpty()).with("complete", true).with("errored", false);
+        return document.with("applyable", !plan.isEmpty())
+                .with("complete", true)
+                .with("errored", false);
     }
 
     /** Returns the output of {@code skep show -json}. */
@@ -64,8 +66,9 @@ public final class PlanJson {
 
     /** Returns the state document as an object that can be embedded in another document. */
     public JsonWriter.Fields stateDocument(State state) {
-        List<JsonWriter.Fields> resources =
-                state.resources().values().stream().map(PlanJson::storedResource).toList();
+        List<JsonWriter.Fields> resources = state.resources().values().stream()
+                .map(PlanJson::storedResource)
+                .toList();
         return JsonWriter.object()
                 .with("format_version", "1.0")
                 .with("skep_version", version)
@@ -95,7 +98,8 @@ public final class PlanJson {
 
     private static JsonWriter.Fields variables(SortedMap<String, Value> variables) {
         JsonWriter.Fields fields = JsonWriter.object();
-        variables.forEach((name, value) -> fields.with(name, JsonWriter.object().with("value", PlanJsonValues.known(value))));
+        variables.forEach(
+                (name, value) -> fields.with(name, JsonWriter.object().with("value", PlanJsonValues.known(value))));
         return fields;
     }
 
@@ -117,7 +121,9 @@ public final class PlanJson {
                 .with("outputs", PlanJsonValues.known(resourceState.outputs()))
                 .with(
                         "depends_on",
-                        resourceState.dependencies().stream().map(Address::toString).toList())
+                        resourceState.dependencies().stream()
+                                .map(Address::toString)
+                                .toList())
                 .withIf(resourceState.isPending(), "pending", true);
     }
 

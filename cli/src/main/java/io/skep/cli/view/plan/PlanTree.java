@@ -59,7 +59,8 @@ final class PlanTree {
         SortedSet<Address> dependencies = Optional.ofNullable(plan.desired().get(address))
                 .map(Resource::dependencies)
                 .orElseGet(TreeSet::new);
-        List<Address> changing = dependencies.stream().filter(changes::containsKey).toList();
+        List<Address> changing =
+                dependencies.stream().filter(changes::containsKey).toList();
         Optional<Address> sameName = changing.stream()
                 .filter(dependency -> dependency.as(address.kind()).equals(address))
                 .findFirst();

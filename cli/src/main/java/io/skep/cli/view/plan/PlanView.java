@@ -70,7 +70,9 @@ public final class PlanView {
             writeLegend(plan.changes());
             out.append("skep will perform the following actions:\n\n");
             writeActions(plan);
-            out.append(style.bold("Plan: ")).append(PlanSummary.of(plan).plannedText()).append(".\n");
+            out.append(style.bold("Plan: "))
+                    .append(PlanSummary.of(plan).plannedText())
+                    .append(".\n");
         }
         if (!outputs.isEmpty()) {
             out.append("\nChanges to outputs:\n");
@@ -120,7 +122,8 @@ public final class PlanView {
 
     private void writeActions(Plan plan) {
         List<Change> visible = visibleChanges(plan.changes());
-        List<Change> nonDestroying = visible.stream().filter(each -> !isRemoval(each)).toList();
+        List<Change> nonDestroying =
+                visible.stream().filter(each -> !isRemoval(each)).toList();
         switch (detail) {
             case FULL ->
                 ResourceGroup.groupChanges(nonDestroying).forEach((group, groupChanges) -> {
@@ -128,7 +131,9 @@ public final class PlanView {
                     groupChanges.forEach(changeView::writePlanned);
                 });
             case CONCISE -> {
-                ResourceGroup.groupChanges(nonDestroying).values().forEach(groupChanges -> groupChanges.forEach(this::writeLine));
+                ResourceGroup.groupChanges(nonDestroying)
+                        .values()
+                        .forEach(groupChanges -> groupChanges.forEach(this::writeLine));
                 out.append('\n');
             }
             case TREE -> {

@@ -17,8 +17,9 @@ public final class StateView {
 
     /** Renders all resources in address order, followed by the outputs. */
     public static String render(State state, AnsiStyle style) {
-        String resources =
-                state.resources().values().stream().map(resource -> render(resource, style)).collect(Collectors.joining("\n"));
+        String resources = state.resources().values().stream()
+                .map(resource -> render(resource, style))
+                .collect(Collectors.joining("\n"));
         String outputs = state.outputs().isEmpty() ? "" : "\nOutputs:\n\n" + OutputView.renderAll(state.outputs());
         return resources.isEmpty() && outputs.isEmpty() ? "The state is empty.\n" : resources + outputs;
     }

@@ -60,9 +60,14 @@ public final class JsonProgress implements ProgressDisplay {
     /** Prints a diagnostic with extra fields that identify the test file and run. */
     public synchronized void printDiagnostic(Diagnostic diagnostic, Sources sources, JsonWriter.Fields location) {
         boolean error = diagnostic.severity() == Severity.ERROR;
-        JsonWriter.Fields extraFields = JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
+        JsonWriter.Fields extraFields =
+                JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
         extraFields.map().putAll(location.map());
-        writeLine(error ? "error" : "warn", (error ? "Error: " : "Warning: ") + diagnostic.summary(), "diagnostic", extraFields);
+        writeLine(
+                error ? "error" : "warn",
+                (error ? "Error: " : "Warning: ") + diagnostic.summary(),
+                "diagnostic",
+                extraFields);
     }
 
     /** Prints a message of any type. The given fields follow the common ones. */
@@ -137,7 +142,8 @@ public final class JsonProgress implements ProgressDisplay {
                         "refresh_complete",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
             case Event.StepStarted(String _, Step step) -> printStarted(step);
-            case Event.StepProgress(String _, Step step, String line) -> printProgress(step, "running", TextSanitizer.lastLine(line));
+            case Event.StepProgress(String _, Step step, String line) ->
+                printProgress(step, "running", TextSanitizer.lastLine(line));
             case Event.StepCompleted(String _, Step step, Duration _) -> printProgress(step, "done", step.title());
             case Event.StepFailed(String _, Step step, String error, Duration _) ->
                 printHook(
@@ -148,14 +154,16 @@ public final class JsonProgress implements ProgressDisplay {
                         JsonWriter.object().with("step", step.title()));
             case Event.ChangeCompleted(Address address, String _) ->
                 printHook("info", "apply_complete", address, "done", JsonWriter.object());
-            case Event.Stopping(int stillRunning) -> writeLine("warn", "Stopping. Steps still running: " + stillRunning, "log", JsonWriter.object());
+            case Event.Stopping(int stillRunning) ->
+                writeLine("warn", "Stopping. Steps still running: " + stillRunning, "log", JsonWriter.object());
         }
     }
 
     @Override
     public synchronized void tick() {
         running.overdue(HEARTBEAT_INTERVAL, clock.instant())
-                .forEach(runningStep -> printProgress(runningStep.step(), "running", runningStep.step().title()));
+                .forEach(runningStep -> printProgress(
+                        runningStep.step(), "running", runningStep.step().title()));
     }
 
     @Override
@@ -187,7 +195,8 @@ public final class JsonProgress implements ProgressDisplay {
                 .withIf(
                         !type.equals("apply_start"),
                         "elapsed_seconds",
-                        Duration.between(startTimes.getOrDefault(address, now), now).toSeconds());
+                        Duration.between(startTimes.getOrDefault(address, now), now)
+                                .toSeconds());
         fields.map().putAll(extraFields.map());
         writeLine(level, address + ": " + message, type, hook(fields));
     }
@@ -214,7 +223,11 @@ public final class JsonProgress implements ProgressDisplay {
         if (isPlanned && id != null) {
             fields.with("importing", JsonWriter.object().with("id", id));
         }
-        writeLine("info", change.address() + ": " + message, type, JsonWriter.object().with("change", fields));
+        writeLine(
+                "info",
+                change.address() + ": " + message,
+                type,
+                JsonWriter.object().with("change", fields));
     }
 
     private void printSummary(String message, PlanSummary summary, String operation) {

@@ -53,7 +53,9 @@ public final class PlainProgress implements ProgressDisplay {
             refreshShownAt = now;
             out.println(running.refreshProgress(now));
         }
-        running.overdue(HEARTBEAT_INTERVAL, now).forEach(runningStep -> out.println(messages.stillRunning(runningStep, Duration.between(runningStep.startedAt(), now))));
+        running.overdue(HEARTBEAT_INTERVAL, now)
+                .forEach(runningStep -> out.println(
+                        messages.stillRunning(runningStep, Duration.between(runningStep.startedAt(), now))));
         out.flush();
     }
 

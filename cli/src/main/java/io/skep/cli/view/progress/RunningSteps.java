@@ -78,7 +78,8 @@ final class RunningSteps {
 
     /** Returns the progress of a running refresh, such as {@code Refreshing 11 resources, 4 done [3s]}. */
     String refreshProgress(Instant now) {
-        return "Refreshing " + resourceCount(refreshesStarted) + ", " + refreshesFinished + " done [" + DurationFormat.elapsed(refreshDuration(now)) + "]";
+        return "Refreshing " + resourceCount(refreshesStarted) + ", " + refreshesFinished + " done ["
+                + DurationFormat.elapsed(refreshDuration(now)) + "]";
     }
 
     /**
@@ -89,7 +90,8 @@ final class RunningSteps {
         if (refreshesFinished == 0 || isRefreshing()) {
             return Optional.empty();
         }
-        String line = "Refreshed " + resourceCount(refreshesFinished) + " in " + DurationFormat.total(refreshDuration(now)) + ".";
+        String line = "Refreshed " + resourceCount(refreshesFinished) + " in "
+                + DurationFormat.total(refreshDuration(now)) + ".";
         refreshesStarted = 0;
         refreshesFinished = 0;
         refreshStartedAt = Optional.empty();

@@ -23,7 +23,8 @@ final class StepMessages {
 
     String stillRunning(RunningSteps.RunningStep runningStep, Duration elapsed) {
         String lastOutput = runningStep.lastOutput().isEmpty() ? "" : " " + runningStep.lastOutput();
-        return prefix(runningStep.step()) + runningStep.step().title() + " ... [" + DurationFormat.elapsed(elapsed) + " elapsed]" + lastOutput;
+        return prefix(runningStep.step()) + runningStep.step().title() + " ... [" + DurationFormat.elapsed(elapsed)
+                + " elapsed]" + lastOutput;
     }
 
     /**
@@ -51,7 +52,9 @@ final class StepMessages {
 
     String stopping(Event.Stopping event) {
         String running = event.runningSteps() == 1 ? "1 running step" : event.runningSteps() + " running steps";
-        return style.bold("Stopping.") + " Waiting for " + running + " to finish. " + "No new steps will start, and steps that are only waiting are canceled. " + "Press Ctrl-C again to abort the running steps.";
+        return style.bold("Stopping.") + " Waiting for " + running + " to finish. "
+                + "No new steps will start, and steps that are only waiting are canceled. "
+                + "Press Ctrl-C again to abort the running steps.";
     }
 
     private String prefix(Step step) {

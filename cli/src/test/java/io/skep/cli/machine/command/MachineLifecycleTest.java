@@ -53,8 +53,17 @@ class MachineLifecycleTest {
     void configure_a_machine() throws Exception {
         engine = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
         CommandContext context = new MachineCliFixture(store).context();
-        ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
-        invocation = new MachineInvocation("docker-machine", globals, new MachineCreateCommand(), globals, List.of(), context, Optional.empty(), Main::run);
+        ParsedArguments globals =
+                ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
+        invocation = new MachineInvocation(
+                "docker-machine",
+                globals,
+                new MachineCreateCommand(),
+                globals,
+                List.of(),
+                context,
+                Optional.empty(),
+                Main::run);
         DriverMapping mapping = new InMemoryMapping();
         MachineConfig machine = MachineConfig.of("web", "cloud", new LinkedHashMap<>(), new LinkedHashMap<>());
         mapping.configure(machine, globals);

@@ -200,15 +200,17 @@ class MachineTopologyTest {
         List<String> args = new ArrayList<>(List.of("-d", "generic", "--generic-ip-address", "127.0.0.1"));
         args.addAll(List.of(options));
         CommandContext context = new MachineCliFixture(store).context();
-        ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
+        ParsedArguments globals =
+                ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
         MachineCreateCommand create = new MachineCreateCommand();
-        DriverMapping driver = new MachineDrivers(
-                        new MachineInvocation("", globals, create, globals, List.of(), context, Optional.empty(), Main::run))
+        DriverMapping driver = new MachineDrivers(new MachineInvocation(
+                        "", globals, create, globals, List.of(), context, Optional.empty(), Main::run))
                 .named("generic");
         List<MachineFlag> flags = new ArrayList<>(create.flags());
         flags.addAll(driver.flags());
         ParsedArguments arguments = ParsedArguments.parse(flags, args, context.environment(), true);
-        MachineInvocation invocation = new MachineInvocation("docker-machine", globals, create, arguments, List.of(), context, Optional.empty(), Main::run);
+        MachineInvocation invocation = new MachineInvocation(
+                "docker-machine", globals, create, arguments, List.of(), context, Optional.empty(), Main::run);
         MachineConfig machine = MachineCreateCommand.newConfig(invocation, "web.1", driver);
         return new MachineTopology(
                         machine,

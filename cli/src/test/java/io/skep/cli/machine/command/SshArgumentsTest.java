@@ -100,7 +100,8 @@ class SshArgumentsTest {
 
     private MachineInvocation invocation(MachineCommand command, String... args) throws MachineUsageException {
         CommandContext context = new MachineCliFixture(store).context();
-        ParsedArguments globals = ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
+        ParsedArguments globals =
+                ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
         ParsedArguments arguments = ParsedArguments.parse(command.flags(), List.of(args), context.environment(), true);
         return new MachineInvocation("", globals, command, arguments, List.of(), context, Optional.empty(), Main::run);
     }

@@ -24,7 +24,8 @@ class UnifiedDiffTest {
 
     @Test
     void shows_three_lines_of_context() {
-        assertThat(UnifiedDiff.of("x", "1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nfive\n6\n7\n8\n9\n", AnsiStyle.PLAIN))
+        assertThat(UnifiedDiff.of(
+                        "x", "1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nfive\n6\n7\n8\n9\n", AnsiStyle.PLAIN))
                 .isEqualTo("--- old/x\n+++ new/x\n@@ -2,7 +2,7 @@\n 2\n 3\n 4\n-5\n+five\n 6\n 7\n 8\n");
     }
 
@@ -61,7 +62,8 @@ class UnifiedDiffTest {
                         .append('\n');
             }
             assertThat(applyPatch(
-                            before.toString(), UnifiedDiff.of("x", before.toString(), after.toString(), AnsiStyle.PLAIN)))
+                            before.toString(),
+                            UnifiedDiff.of("x", before.toString(), after.toString(), AnsiStyle.PLAIN)))
                     .isEqualTo(after.toString());
         }
     }

@@ -21,7 +21,13 @@ class PlanJsonTest {
                 SamplePlans.outputs("ip", SamplePlans.UNKNOWN),
                 SamplePlans.create(
                         "host.web",
-                        SamplePlans.entries("ip", SamplePlans.UNKNOWN, "name", Values.text("web"), "password", SamplePlans.SECRET)));
+                        SamplePlans.entries(
+                                "ip",
+                                SamplePlans.UNKNOWN,
+                                "name",
+                                Values.text("web"),
+                                "password",
+                                SamplePlans.SECRET)));
 
         assertThat(json.renderPlan(plan, Optional.empty())).isEqualTo("""
                         {"format_version":"1.2","skep_version":"0.1.0","variables":{},\

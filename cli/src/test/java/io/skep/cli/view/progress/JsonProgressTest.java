@@ -78,7 +78,8 @@ class JsonProgressTest {
 
     @Test
     void prints_a_failed_step_as_an_error() {
-        progress.onEvent(new Event.StepFailed("1", SamplePlans.step("host.web", "Make host web"), "no route", Duration.ZERO));
+        progress.onEvent(
+                new Event.StepFailed("1", SamplePlans.step("host.web", "Make host web"), "no route", Duration.ZERO));
 
         assertThat(output.toString()).startsWith("{\"@level\":\"error\",\"@message\":\"host.web: no route\"");
         assertThat(bodies().getFirst()).startsWith("\"type\":\"apply_errored\"");

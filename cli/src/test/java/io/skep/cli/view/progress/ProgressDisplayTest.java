@@ -101,8 +101,9 @@ class ProgressDisplayTest {
         display.onEvent(new Event.Stopping(2));
 
         assertThat(output)
-                .hasToString(
-                        "Stopping. Waiting for 2 running steps to finish. " + "No new steps will start, and steps that are only waiting are canceled. " + "Press Ctrl-C again to abort the running steps.\n");
+                .hasToString("Stopping. Waiting for 2 running steps to finish. "
+                        + "No new steps will start, and steps that are only waiting are canceled. "
+                        + "Press Ctrl-C again to abort the running steps.\n");
     }
 
     @Test

@@ -26,7 +26,8 @@ record AmiSelector(Ec2Region cloud) {
                             "DescribeImages",
                             ec2 -> ec2.describeImages(request -> request.imageIds(configuredImage))
                                     .images()))
-                    .orElseThrow(() -> new UserError("Image " + configuredImage + " does not exist in " + cloud.region() + ". AMI IDs are specific to a region."));
+                    .orElseThrow(() -> new UserError("Image " + configuredImage + " does not exist in " + cloud.region()
+                            + ". AMI IDs are specific to a region."));
         }
         String architecture = architectureOf(settings.instanceType());
         String pattern = configuredImage.isEmpty() ? debianPattern(architecture) : configuredImage;
@@ -43,8 +44,9 @@ record AmiSelector(Ec2Region cloud) {
                         .stream()
                         .toList());
         return newest(matches)
-                .orElseThrow(
-                        () -> new UserError("No image in " + cloud.region() + " matches the name " + pattern + ", the owner " + owner + " and the architecture " + architecture + ". Change image or image_owner."));
+                .orElseThrow(() ->
+                        new UserError("No image in " + cloud.region() + " matches the name " + pattern + ", the owner "
+                                + owner + " and the architecture " + architecture + ". Change image or image_owner."));
     }
 
     private static Optional<Image> newest(List<Image> images) {

@@ -53,7 +53,11 @@ final class AwsSchema {
 
     private static List<Attribute> instanceAttributes() {
         return List.of(
-                defaulted("instance_type", new Type.Text(), Values.text(DEFAULT_INSTANCE_TYPE), "The EC2 instance type.")
+                defaulted(
+                                "instance_type",
+                                new Type.Text(),
+                                Values.text(DEFAULT_INSTANCE_TYPE),
+                                "The EC2 instance type.")
                         .replacing(),
                 optional(
                                 "image",

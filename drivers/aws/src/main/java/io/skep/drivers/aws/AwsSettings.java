@@ -12,7 +12,8 @@ record AwsSettings(Entries entries) {
     private static final long GIB = 1L << 30;
 
     String region() {
-        return text("region").orElseThrow(() -> new IllegalArgumentException("the settings of an aws host have no region"));
+        return text("region")
+                .orElseThrow(() -> new IllegalArgumentException("the settings of an aws host have no region"));
     }
 
     /**

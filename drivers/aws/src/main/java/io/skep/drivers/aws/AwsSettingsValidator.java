@@ -26,7 +26,8 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         checkDisks();
         checkJump();
         if (isSet("image_owner") && text("image").startsWith("ami-")) {
-            problems.add("image_owner applies only to a name pattern, but " + text("image") + " is an AMI ID. Remove image_owner.");
+            problems.add("image_owner applies only to a name pattern, but " + text("image")
+                    + " is an AMI ID. Remove image_owner.");
         }
         if (isSet("spot_price") && !Values.boolOf(settings, "spot").orElse(false)) {
             problems.add("spot_price applies only to spot instances. Set spot = true as well.");
@@ -43,11 +44,13 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         boolean hasJumpHost = !(Values.entriesOf(settings, "jump").get("host") instanceof Value.Nothing);
         if (managesGroups && hasPublicAddress && !hasJumpHost && !isSet("ssh_from")) {
             problems.add(
-                    "No address is allowed to connect by SSH, so skep could not log in. Set ssh_from = [\"ADDRESS/32\"]" + " with your public IP address. Run `curl https://checkip.amazonaws.com` to find it.");
+                    "No address is allowed to connect by SSH, so skep could not log in. Set ssh_from = [\"ADDRESS/32\"]"
+                            + " with your public IP address. Run `curl https://checkip.amazonaws.com` to find it.");
         }
         for (String setting : List.of("ssh_from", "engine_from", "open_ports")) {
             if (!managesGroups && isSet(setting)) {
-                problems.add(setting + " has no effect with security_groups, because skep does not modify existing groups.");
+                problems.add(
+                        setting + " has no effect with security_groups, because skep does not modify existing groups.");
             }
         }
     }
@@ -56,13 +59,15 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         for (String setting : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, setting)) {
                 if (Cidr.parseBlockOrAddress(range).isEmpty()) {
-                    problems.add(setting + ": \"" + range + "\" is not a valid CIDR range. Use a value such as \"10.0.0.0/8\".");
+                    problems.add(setting + ": \"" + range
+                            + "\" is not a valid CIDR range. Use a value such as \"10.0.0.0/8\".");
                 }
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (IngressPorts.parse(port).isEmpty()) {
-                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
+                problems.add("open_ports: \"" + port
+                        + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
     }
@@ -71,8 +76,8 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         String region = text("region");
         for (String zone : Values.textsOf(settings, "zones")) {
             if (zone.length() != 1 && !region.isEmpty() && !zone.startsWith(region)) {
-                problems.add(
-                        "zones: \"" + zone + "\" is not in the region " + region + ". Use a zone letter, such as \"a\".");
+                problems.add("zones: \"" + zone + "\" is not in the region " + region
+                        + ". Use a zone letter, such as \"a\".");
             }
         }
         if (isSet("subnet") && (isSet("zones") || isSet("vpc"))) {
@@ -88,7 +93,8 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         for (String setting : List.of("disk_size", "data_size")) {
             Values.longOf(settings, setting)
                     .filter(bytes -> bytes < GIB || bytes % GIB != 0)
-                    .ifPresent(bytes -> problems.add(setting + " must be a whole number of gibibytes, such as \"20g\"."));
+                    .ifPresent(
+                            bytes -> problems.add(setting + " must be a whole number of gibibytes, such as \"20g\"."));
         }
         if (isSet("disk_key") && !Values.boolOf(settings, "disk_encrypted").orElse(true)) {
             problems.add("disk_key is set, but disk_encrypted = false.");
@@ -99,7 +105,8 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         if (settings.get("jump") instanceof Entries jump) {
             boolean hasHost = !(jump.get("host") instanceof Value.Nothing);
             if (hasHost != jump.get("address") instanceof Value.Nothing) {
-                problems.add("jump: set exactly one of host (another host of the topology) and address (an external machine).");
+                problems.add(
+                        "jump: set exactly one of host (another host of the topology) and address (an external machine).");
             }
         }
     }

@@ -30,7 +30,8 @@ final class Ec2Clients {
     private final RetryPolicy consistency;
     private final Map<ClientKey, Ec2Region> clients = new ConcurrentHashMap<>();
 
-    Ec2Clients(SdkHttpClient http, AwsCredentialsProvider credentials, RetryPolicy stateChange, RetryPolicy consistency) {
+    Ec2Clients(
+            SdkHttpClient http, AwsCredentialsProvider credentials, RetryPolicy stateChange, RetryPolicy consistency) {
         this.http = http;
         this.credentials = credentials;
         this.stateChange = stateChange;
@@ -48,7 +49,9 @@ final class Ec2Clients {
             credentials.resolveCredentials();
         } catch (SdkClientException e) {
             throw new DriverUnavailableException(
-                    "No AWS credentials were found. Like the AWS CLI, skep uses the variables AWS_ACCESS_KEY_ID" + " and AWS_SECRET_ACCESS_KEY, the profile in ~/.aws that AWS_PROFILE names, a web identity," + " or the role of this machine. Run `aws configure` or `aws sso login`.");
+                    "No AWS credentials were found. Like the AWS CLI, skep uses the variables AWS_ACCESS_KEY_ID"
+                            + " and AWS_SECRET_ACCESS_KEY, the profile in ~/.aws that AWS_PROFILE names, a web identity,"
+                            + " or the role of this machine. Run `aws configure` or `aws sso login`.");
         }
         return clients.computeIfAbsent(new ClientKey(region, endpoint), this::createClient);
     }

@@ -25,16 +25,16 @@ final class Ec2Errors {
      * @param action the name of the API action, such as {@code RunInstances}
      */
     static Ec2ApiException translate(String action, String region, AwsServiceException error) {
-        String code =
-                error.awsErrorDetails() == null || error.awsErrorDetails().errorCode() == null
-                        ? "HTTP " + error.statusCode()
-                        : error.awsErrorDetails().errorCode();
+        String code = error.awsErrorDetails() == null || error.awsErrorDetails().errorCode() == null
+                ? "HTTP " + error.statusCode()
+                : error.awsErrorDetails().errorCode();
         String apiMessage =
                 error.awsErrorDetails() == null || error.awsErrorDetails().errorMessage() == null
                         ? ""
                         : error.awsErrorDetails().errorMessage();
         boolean retryable = error.isThrottlingException() || error.statusCode() >= 500;
-        return new Ec2ApiException(code, truncate(apiMessage), describe(action, region, code, truncate(apiMessage)), retryable);
+        return new Ec2ApiException(
+                code, truncate(apiMessage), describe(action, region, code, truncate(apiMessage)), retryable);
     }
 
     /** Returns the shortage if EC2 refused to launch an instance for lack of capacity or quota. */
@@ -48,13 +48,13 @@ final class Ec2Errors {
                         error.apiMessage(),
                         "Choose other zones or another instance_type, or run `skep apply` again later."));
             case "InstanceLimitExceeded", "VcpuLimitExceeded", "MaxSpotInstanceCountExceeded" ->
-                Optional.of(
-                        new CapacityShortage(
-                                instanceType,
-                                region,
-                                error.code(),
-                                error.apiMessage(),
-                                "Request an increase under Service Quotas in the AWS console, use another region," + " or destroy resources that you no longer need."));
+                Optional.of(new CapacityShortage(
+                        instanceType,
+                        region,
+                        error.code(),
+                        error.apiMessage(),
+                        "Request an increase under Service Quotas in the AWS console, use another region,"
+                                + " or destroy resources that you no longer need."));
             default -> Optional.empty();
         };
     }
@@ -62,14 +62,19 @@ final class Ec2Errors {
     private static String describe(String action, String region, String code, String apiMessage) {
         return switch (code) {
             case "UnauthorizedOperation", "AccessDenied", "AccessDeniedException" ->
-                "The AWS credentials do not allow ec2:" + action + " in " + region + ". Add the action to their IAM policy" + EXTRA_PERMISSION_HINTS.getOrDefault(action, "") + ". See docs/drivers/aws.md for the full policy";
+                "The AWS credentials do not allow ec2:" + action + " in " + region
+                        + ". Add the action to their IAM policy" + EXTRA_PERMISSION_HINTS.getOrDefault(action, "")
+                        + ". See docs/drivers/aws.md for the full policy";
             case "AuthFailure", "InvalidClientTokenId", "SignatureDoesNotMatch", "UnrecognizedClientException" ->
                 "AWS rejected the credentials (" + code + "). Run `aws sts get-caller-identity` to check them";
             case "ExpiredToken", "ExpiredTokenException", "RequestExpired" ->
-                "The AWS credentials have expired, or this machine's clock is wrong." + " Log in again (`aws sso login`), then run the command again";
-            case "OptInRequired" -> "The AWS account has not opted in to " + region + " or to this image: " + apiMessage;
+                "The AWS credentials have expired, or this machine's clock is wrong."
+                        + " Log in again (`aws sso login`), then run the command again";
+            case "OptInRequired" ->
+                "The AWS account has not opted in to " + region + " or to this image: " + apiMessage;
             case "InsufficientInstanceCapacity", "InsufficientHostCapacity", "SpotMaxPriceTooLow", "Unsupported" ->
-                "AWS cannot provide this instance in this zone right now (" + code + "): " + apiMessage + " Choose another instance_type or other zones, or try again later";
+                "AWS cannot provide this instance in this zone right now (" + code + "): " + apiMessage
+                        + " Choose another instance_type or other zones, or try again later";
             case "InstanceLimitExceeded",
                     "VcpuLimitExceeded",
                     "MaxSpotInstanceCountExceeded",
@@ -77,11 +82,14 @@ final class Ec2Errors {
                     "MaxIOPSLimitExceeded",
                     "SecurityGroupLimitExceeded",
                     "RulesPerSecurityGroupLimitExceeded" ->
-                "The AWS account has reached a quota in " + region + " (" + code + "): " + apiMessage + " Request an increase under Service Quotas, or destroy resources that you no longer need";
+                "The AWS account has reached a quota in " + region + " (" + code + "): " + apiMessage
+                        + " Request an increase under Service Quotas, or destroy resources that you no longer need";
             case "RequestLimitExceeded", "Throttling", "ThrottlingException" ->
-                "AWS is still throttling this account after several attempts (" + code + " on " + action + "). Run the command again with a lower -parallelism";
+                "AWS is still throttling this account after several attempts (" + code + " on " + action
+                        + "). Run the command again with a lower -parallelism";
             case "OperationNotPermitted" ->
-                "AWS does not permit " + action + ": " + apiMessage + " If the instance has termination protection, disable it first";
+                "AWS does not permit " + action + ": " + apiMessage
+                        + " If the instance has termination protection, disable it first";
             default -> "AWS rejected " + action + " in " + region + " (" + code + "): " + apiMessage;
         };
     }

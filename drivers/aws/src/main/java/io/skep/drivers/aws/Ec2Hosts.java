@@ -86,8 +86,11 @@ final class Ec2Hosts {
         List<Tagged> hosts = new ArrayList<>();
         for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty()))
                 .findByTopology(site.owner().topology())) {
-            Site regionSite = new Site(site.owner(), site.folder(), site.ownFolder(), observedSettings(region, instance), site.lines());
-            Ec2Instances.tagsOf(instance).hostTag().ifPresent(tag -> hosts.add(new Tagged(tag, toFound(regionSite, instance))));
+            Site regionSite = new Site(
+                    site.owner(), site.folder(), site.ownFolder(), observedSettings(region, instance), site.lines());
+            Ec2Instances.tagsOf(instance)
+                    .hostTag()
+                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(regionSite, instance))));
         }
         return hosts;
     }
@@ -99,11 +102,14 @@ final class Ec2Hosts {
         if (existing.isEmpty()) {
             instances.rejectForeign(tag);
         }
-        String id = existing.isPresent() ? new InstanceReconciler(cloud, tag, site).reconcile(existing.get()) : launch(cloud, site, tag);
+        String id = existing.isPresent()
+                ? new InstanceReconciler(cloud, tag, site).reconcile(existing.get())
+                : launch(cloud, site, tag);
         Found host = toFound(site, new InstanceWaiter(cloud, tag).awaitRunning(id));
         if (!host.ready()) {
             throw new RemoteException(
-                    "Instance " + id + " of host " + tag.name() + " is running but has no public address." + " Set reached_by = \"private\", add a jump block, or replace the host",
+                    "Instance " + id + " of host " + tag.name() + " is running but has no public address."
+                            + " Set reached_by = \"private\", add a jump block, or replace the host",
                     false);
         }
         return host;
@@ -163,8 +169,12 @@ final class Ec2Hosts {
         lock.readLock().lockInterruptibly();
         try {
             List<String> configuredGroups = settings.texts("security_groups");
-            List<String> groups = configuredGroups.isEmpty() ? new Ec2SecurityGroups(cloud).ensure(tag, settings, placement.vpc()) : configuredGroups;
-            return new InstanceLauncher(cloud, tag, settings, Ec2KeyPair.of(site).ensurePublicKey()).launch(placement, groups);
+            List<String> groups = configuredGroups.isEmpty()
+                    ? new Ec2SecurityGroups(cloud).ensure(tag, settings, placement.vpc())
+                    : configuredGroups;
+            return new InstanceLauncher(
+                            cloud, tag, settings, Ec2KeyPair.of(site).ensurePublicKey())
+                    .launch(placement, groups);
         } finally {
             lock.readLock().unlock();
         }
@@ -175,10 +185,15 @@ final class Ec2Hosts {
         boolean running = instance.state().name() == InstanceStateName.RUNNING;
         return new Found(
                 instance.instanceId(),
-                running && access.endpointOf(instance).isPresent() && access.keyPair().exists(),
+                running
+                        && access.endpointOf(instance).isPresent()
+                        && access.keyPair().exists(),
                 running ? access.endpointOf(instance) : Optional.empty(),
-                running && !access.usesPrivateAddress() ? Optional.ofNullable(instance.privateIpAddress()) : Optional.empty(),
-                observedSettings(access.settings().region(), instance).overlaidWith(observedTags(access.settings(), instance)));
+                running && !access.usesPrivateAddress()
+                        ? Optional.ofNullable(instance.privateIpAddress())
+                        : Optional.empty(),
+                observedSettings(access.settings().region(), instance)
+                        .overlaidWith(observedTags(access.settings(), instance)));
     }
 
     private static Entries observedSettings(String region, Instance instance) {
@@ -189,7 +204,8 @@ final class Ec2Hosts {
     /** Returns the current values of the configured tags. Ignores tags that were added outside skep. */
     private static Entries observedTags(AwsSettings settings, Instance instance) {
         SortedMap<String, String> configuredTags = settings.tags();
-        TreeMap<String, String> current = new TreeMap<>(Ec2Instances.tagsOf(instance).tags());
+        TreeMap<String, String> current =
+                new TreeMap<>(Ec2Instances.tagsOf(instance).tags());
         current.keySet().retainAll(configuredTags.keySet());
         return configuredTags.isEmpty() ? Entries.NONE : Entries.of(Map.of("tags", Values.textEntries(current)));
     }
@@ -200,6 +216,7 @@ final class Ec2Hosts {
     }
 
     private ReentrantReadWriteLock lockFor(Ec2Region cloud, HostTag tag) {
-        return sharedResourceLocks.computeIfAbsent(new LockKey(tag.owner(), cloud), key -> new ReentrantReadWriteLock());
+        return sharedResourceLocks.computeIfAbsent(
+                new LockKey(tag.owner(), cloud), key -> new ReentrantReadWriteLock());
     }
 }

@@ -19,9 +19,13 @@ record Ec2Instances(Ec2Region cloud) {
 
     /** Returns the host's instance, unless it has none or the instance is terminated or shutting down. */
     Optional<Instance> find(HostTag tag) throws RemoteException, InterruptedException {
-        List<Instance> matches = findAll(tag).stream().filter(Ec2Instances::isLive).toList();
+        List<Instance> matches =
+                findAll(tag).stream().filter(Ec2Instances::isLive).toList();
         if (matches.size() > 1) {
-            throw new UserError("Multiple instances in " + cloud.region() + " are tagged as " + tag.address() + ": " + String.join(", ", matches.stream().map(Instance::instanceId).toList()) + ". Terminate all but one, then run the command again.");
+            throw new UserError("Multiple instances in " + cloud.region() + " are tagged as " + tag.address() + ": "
+                    + String.join(
+                            ", ", matches.stream().map(Instance::instanceId).toList())
+                    + ". Terminate all but one, then run the command again.");
         }
         return matches.stream().findFirst();
     }
@@ -43,7 +47,10 @@ record Ec2Instances(Ec2Region cloud) {
                 .filter(Predicate.not(instance -> tagsOf(instance).identifies(tag)))
                 .findFirst();
         if (foreign.isPresent()) {
-            throw new ForeignHost("An instance named " + Ec2Tags.nameOf(tag) + " (" + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and " + tagsOf(foreign.get()).describeOwner() + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");
+            throw new ForeignHost("An instance named " + Ec2Tags.nameOf(tag) + " ("
+                    + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and "
+                    + tagsOf(foreign.get()).describeOwner()
+                    + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");
         }
     }
 

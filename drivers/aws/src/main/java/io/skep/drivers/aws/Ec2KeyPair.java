@@ -36,11 +36,13 @@ record Ec2KeyPair(LoginKey generated, Optional<Path> configuredFile) {
         if (configuredFile.isEmpty()) {
             return generated.ensure();
         }
-        Path publicKeyFile = configuredFile.get().resolveSibling(configuredFile.get().getFileName() + ".pub");
+        Path publicKeyFile =
+                configuredFile.get().resolveSibling(configuredFile.get().getFileName() + ".pub");
         try {
             return Files.readString(publicKeyFile).strip();
         } catch (IOException e) {
-            throw new UserError("Cannot read the public key for " + configuredFile.get() + ". Run `ssh-keygen -y -f " + configuredFile.get() + " > " + publicKeyFile + "` to create it.");
+            throw new UserError("Cannot read the public key for " + configuredFile.get() + ". Run `ssh-keygen -y -f "
+                    + configuredFile.get() + " > " + publicKeyFile + "` to create it.");
         }
     }
 }

@@ -18,7 +18,8 @@ record Ec2Placement(String subnet, String vpc, String zone) {
      * zone, or the first zone in which the VPC has a subnet. Within that zone, prefers the default subnet, then one
      * whose public address setting matches the host's.
      */
-    static Ec2Placement choose(Ec2Region cloud, AwsSettings settings, String host) throws RemoteException, InterruptedException {
+    static Ec2Placement choose(Ec2Region cloud, AwsSettings settings, String host)
+            throws RemoteException, InterruptedException {
         List<Filter> filters = new ArrayList<>();
         Optional<String> subnet = settings.text("subnet");
         if (subnet.isPresent()) {
@@ -42,7 +43,14 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                         .thenComparing(Subnet::subnetId))
                 .map(chosen -> new Ec2Placement(chosen.subnetId(), chosen.vpcId(), chosen.availabilityZone()))
                 .orElseThrow(() ->
-                        new UserError("No subnet in " + cloud.region() + " is available for host " + host + " with " + String.join(" and ", filters.stream().map(each -> each.name() + " " + each.values().getFirst()).toList()) + ". Choose another subnet or other zones."));
+                        new UserError("No subnet in " + cloud.region() + " is available for host " + host + " with "
+                                + String.join(
+                                        " and ",
+                                        filters.stream()
+                                                .map(each -> each.name() + " "
+                                                        + each.values().getFirst())
+                                                .toList())
+                                + ". Choose another subnet or other zones."));
     }
 
     /** Returns the CIDR blocks of a VPC. */
@@ -66,7 +74,8 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                 .stream()
                 .map(Vpc::vpcId)
                 .findFirst()
-                .orElseThrow(() -> new UserError("Region " + cloud.region() + " has no default VPC. Set vpc or subnet, or run `aws ec2 create-default-vpc`."));
+                .orElseThrow(() -> new UserError("Region " + cloud.region()
+                        + " has no default VPC. Set vpc or subnet, or run `aws ec2 create-default-vpc`."));
     }
 
     private static Filter filter(String name, String value) {

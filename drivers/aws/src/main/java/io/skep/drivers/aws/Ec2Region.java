@@ -49,7 +49,8 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
      * Sends a request about a resource that was just created. Retries on "not found", because new resources take a few
      * seconds to become visible.
      */
-    <T> T callRetryingNotFound(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
+    <T> T callRetryingNotFound(String action, Function<Ec2Client, T> request)
+            throws RemoteException, InterruptedException {
         Backoff backoff = consistency.start();
         while (true) {
             try {

@@ -33,7 +33,9 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         String hostGroupId = ensure(
                 vpc, sharedName(tag.owner()) + "-" + sanitize(tag.name()), tags, "What a host lets in from outside");
         boolean sshFromVpc = settings.texts("ssh_from").isEmpty() && !settings.hasPublicAddress();
-        syncRules(hostGroupId, IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(cloud, vpc) : List.of(), sharedId));
+        syncRules(
+                hostGroupId,
+                IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(cloud, vpc) : List.of(), sharedId));
         return List.of(sharedId, hostGroupId);
     }
 
@@ -81,7 +83,8 @@ record Ec2SecurityGroups(Ec2Region cloud) {
     void removeShared(Ownership owner) throws RemoteException, InterruptedException {
         for (SecurityGroup group : findShared(owner)) {
             // Check before the request: the group that blocks the deletion may be gone by the time the error arrives.
-            boolean noHostGroupsLeft = findOwnedBy(owner).size() == findShared(owner).size();
+            boolean noHostGroupsLeft =
+                    findOwnedBy(owner).size() == findShared(owner).size();
             try {
                 remove(group);
             } catch (Ec2ApiException e) {
@@ -131,7 +134,8 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         Optional<SecurityGroup> group =
                 list(filter("vpc-id", vpc), filter("group-name", name)).stream().findFirst();
         if (group.isPresent() && !tagsOf(group.get()).hasSameOwnerAs(tags)) {
-            throw new ForeignHost("A security group named " + name + " already exists in " + vpc + ", and " + tagsOf(group.get()).describeOwner() + ". Remove or rename it.");
+            throw new ForeignHost("A security group named " + name + " already exists in " + vpc + ", and "
+                    + tagsOf(group.get()).describeOwner() + ". Remove or rename it.");
         }
         return group.map(SecurityGroup::groupId);
     }
@@ -144,12 +148,16 @@ record Ec2SecurityGroups(Ec2Region cloud) {
             existing = readRules(id);
             missing = difference(desired, existing);
         }
-        List<IngressRule> obsolete = difference(existing, desired).stream().filter(IngressRule::isManaged).toList();
+        List<IngressRule> obsolete = difference(existing, desired).stream()
+                .filter(IngressRule::isManaged)
+                .toList();
         if (!obsolete.isEmpty()) {
             cloud.call(
                     "RevokeSecurityGroupIngress",
                     ec2 -> ec2.revokeSecurityGroupIngress(request -> request.groupId(id)
-                            .ipPermissions(obsolete.stream().map(IngressRule::toPermission).toList())));
+                            .ipPermissions(obsolete.stream()
+                                    .map(IngressRule::toPermission)
+                                    .toList())));
         }
     }
 
@@ -175,12 +183,15 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      *
      * @return false if some already exist, because of a lost response or another thread, and the caller should retry
      */
-    private boolean tryAuthorize(String id, List<IngressRule> rules, Backoff backoff) throws RemoteException, InterruptedException {
+    private boolean tryAuthorize(String id, List<IngressRule> rules, Backoff backoff)
+            throws RemoteException, InterruptedException {
         try {
             cloud.callRetryingNotFound(
                     "AuthorizeSecurityGroupIngress",
                     ec2 -> ec2.authorizeSecurityGroupIngress(request -> request.groupId(id)
-                            .ipPermissions(rules.stream().map(IngressRule::toPermission).toList())));
+                            .ipPermissions(rules.stream()
+                                    .map(IngressRule::toPermission)
+                                    .toList())));
             return true;
         } catch (Ec2ApiException e) {
             if (e.code().equals("InvalidPermission.Duplicate") && backoff.awaitNext()) {

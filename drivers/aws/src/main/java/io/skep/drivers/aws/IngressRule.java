@@ -30,7 +30,8 @@ record IngressRule(IngressPorts ports, String source, String description) {
                 new IngressRule(IngressPorts.of("tcp", 7946), group, DESCRIPTION_PREFIX + "swarm gossip"),
                 new IngressRule(IngressPorts.of("udp", 7946), group, DESCRIPTION_PREFIX + "swarm gossip"),
                 new IngressRule(IngressPorts.of("udp", 4789), group, DESCRIPTION_PREFIX + "overlay networks"),
-                new IngressRule(new IngressPorts("50", -1, -1), group, DESCRIPTION_PREFIX + "encrypted overlay networks"));
+                new IngressRule(
+                        new IngressPorts("50", -1, -1), group, DESCRIPTION_PREFIX + "encrypted overlay networks"));
     }
 
     /**
@@ -46,7 +47,8 @@ record IngressRule(IngressPorts ports, String source, String description) {
             rules.add(new IngressRule(IngressPorts.of("tcp", 22), canonical(range), DESCRIPTION_PREFIX + "SSH"));
         }
         if (settings.usesTopologyJumpHost()) {
-            rules.add(new IngressRule(IngressPorts.of("tcp", 22), sharedGroupId, DESCRIPTION_PREFIX + "SSH through another host"));
+            rules.add(new IngressRule(
+                    IngressPorts.of("tcp", 22), sharedGroupId, DESCRIPTION_PREFIX + "SSH through another host"));
         }
         for (String range : settings.texts("engine_from")) {
             rules.add(new IngressRule(IngressPorts.of("tcp", 2376), canonical(range), DESCRIPTION_PREFIX + "engine"));
@@ -63,7 +65,9 @@ record IngressRule(IngressPorts ports, String source, String description) {
     /** Removes duplicates, which AWS rejects. */
     private static List<IngressRule> distinct(List<IngressRule> rules) {
         List<IngressRule> distinct = new ArrayList<>();
-        rules.stream().filter(rule -> distinct.stream().noneMatch(rule::allowsSameTraffic)).forEach(distinct::add);
+        rules.stream()
+                .filter(rule -> distinct.stream().noneMatch(rule::allowsSameTraffic))
+                .forEach(distinct::add);
         return distinct;
     }
 
@@ -71,14 +75,20 @@ record IngressRule(IngressPorts ports, String source, String description) {
     static List<IngressRule> of(SecurityGroup group) {
         List<IngressRule> rules = new ArrayList<>();
         for (IpPermission permission : group.ipPermissions()) {
-            IngressPorts ports = new IngressPorts(permission.ipProtocol(), portOrNone(permission.fromPort()), portOrNone(permission.toPort()));
-            permission.ipRanges()
-                    .forEach(range -> rules.add(new IngressRule(ports, canonical(range.cidrIp()), nullToEmpty(range.description()))));
-            permission.ipv6Ranges()
-                    .forEach(range ->
-                            rules.add(new IngressRule(ports, canonical(range.cidrIpv6()), nullToEmpty(range.description()))));
-            permission.userIdGroupPairs()
-                    .forEach(pair -> rules.add(new IngressRule(ports, pair.groupId(), nullToEmpty(pair.description()))));
+            IngressPorts ports = new IngressPorts(
+                    permission.ipProtocol(), portOrNone(permission.fromPort()), portOrNone(permission.toPort()));
+            permission
+                    .ipRanges()
+                    .forEach(range -> rules.add(
+                            new IngressRule(ports, canonical(range.cidrIp()), nullToEmpty(range.description()))));
+            permission
+                    .ipv6Ranges()
+                    .forEach(range -> rules.add(
+                            new IngressRule(ports, canonical(range.cidrIpv6()), nullToEmpty(range.description()))));
+            permission
+                    .userIdGroupPairs()
+                    .forEach(
+                            pair -> rules.add(new IngressRule(ports, pair.groupId(), nullToEmpty(pair.description()))));
         }
         return rules;
     }
@@ -108,8 +118,10 @@ record IngressRule(IngressPorts ports, String source, String description) {
                     .description(description)
                     .build());
         } else if (range.get().isIpv6()) {
-            permission.ipv6Ranges(
-                    Ipv6Range.builder().cidrIpv6(source).description(description).build());
+            permission.ipv6Ranges(Ipv6Range.builder()
+                    .cidrIpv6(source)
+                    .description(description)
+                    .build());
         } else {
             permission.ipRanges(
                     IpRange.builder().cidrIp(source).description(description).build());

@@ -37,8 +37,8 @@ record InstanceAccess(Site site, AwsSettings settings, Ec2KeyPair keyPair) {
     boolean usesPrivateAddress() {
         return settings.text("reached_by")
                 .map("private"::equals)
-                .orElseGet(
-                        () -> !settings.hasPublicAddress() || !jumpSettings().entries().isEmpty());
+                .orElseGet(() -> !settings.hasPublicAddress()
+                        || !jumpSettings().entries().isEmpty());
     }
 
     private Entries jumpSettings() {
@@ -46,10 +46,11 @@ record InstanceAccess(Site site, AwsSettings settings, Ec2KeyPair keyPair) {
     }
 
     private Optional<Jump> jump(Endpoint host) {
-        Optional<Jump> topologyHost =
-                Values.textOf(jumpSettings(), "host").map(InstanceAccess::resourceAddress).map(Jump.OfTopology::new);
-        return topologyHost.or(() ->
-                Values.textOf(jumpSettings(), "address").map(address -> new Jump.Machine(address, jumpEndpoint(address, host))));
+        Optional<Jump> topologyHost = Values.textOf(jumpSettings(), "host")
+                .map(InstanceAccess::resourceAddress)
+                .map(Jump.OfTopology::new);
+        return topologyHost.or(() -> Values.textOf(jumpSettings(), "address")
+                .map(address -> new Jump.Machine(address, jumpEndpoint(address, host))));
     }
 
     private Endpoint jumpEndpoint(String address, Endpoint host) {

@@ -55,7 +55,8 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
             terminatedIds.add(launched.map(Instance::instanceId).orElse(token));
         }
         throw new RemoteException(
-                "AWS returned a terminated instance for every request to launch host " + tag.name() + ". Try again in an hour",
+                "AWS returned a terminated instance for every request to launch host " + tag.name()
+                        + ". Try again in an hour",
                 false);
     }
 
@@ -107,8 +108,8 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
                         .build())
                 .tagSpecifications(tagSpecifications(hostKey));
         settings.text("instance_profile")
-                .ifPresent(profile -> request.iamInstanceProfile(
-                        builder -> (profile.startsWith("arn:") ? builder.arn(profile) : builder.name(profile)).build()));
+                .ifPresent(profile -> request.iamInstanceProfile(builder ->
+                        (profile.startsWith("arn:") ? builder.arn(profile) : builder.name(profile)).build()));
         if (settings.isEnabled("monitoring")) {
             request.monitoring(monitoring -> monitoring.enabled(true));
         }
@@ -151,10 +152,13 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
         List<String> extraParts = new ArrayList<>();
         new BlockDevices(settings).dataDiskScript().ifPresent(extraParts::add);
         settings.text("user_data").ifPresent(extraParts::add);
-        String text = extraParts.isEmpty() ? cloudInit.userData() : cloudInit.userData(extraParts.toArray(String[]::new));
+        String text =
+                extraParts.isEmpty() ? cloudInit.userData() : cloudInit.userData(extraParts.toArray(String[]::new));
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_USER_DATA_BYTES) {
-            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length + " bytes.");
+            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES
+                    + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length
+                    + " bytes.");
         }
         return Base64.getEncoder().encodeToString(bytes);
     }

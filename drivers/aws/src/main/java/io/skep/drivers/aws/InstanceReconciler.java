@@ -16,7 +16,9 @@ record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
         AwsSettings settings = new AwsSettings(site.settings());
         Ec2KeyPair keyPair = Ec2KeyPair.of(site);
         if (!keyPair.exists()) {
-            throw new UserError("The SSH key " + keyPair.file() + " for host " + tag.name() + " is not on this machine." + " Copy it from the machine that created the host, or replace the host with `skep apply -replace=" + tag.address() + "`.");
+            throw new UserError("The SSH key " + keyPair.file() + " for host " + tag.name() + " is not on this machine."
+                    + " Copy it from the machine that created the host, or replace the host with `skep apply -replace="
+                    + tag.address() + "`.");
         }
         if (settings.texts("security_groups").isEmpty()) {
             new Ec2SecurityGroups(cloud).ensure(tag, settings, instance.vpcId());

@@ -18,7 +18,8 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
                     ? "AWS gave no reason"
                     : host.stateReason().message();
             throw new RemoteException(
-                    "Instance " + id + " of host " + tag.name() + " terminated immediately after it started: " + reason, false);
+                    "Instance " + id + " of host " + tag.name() + " terminated immediately after it started: " + reason,
+                    false);
         }
         return host;
     }
@@ -45,13 +46,15 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
                 return instance;
             }
             if (!backoff.awaitNext()) {
-                throw RemoteException.stillOpen("Instance " + id + " of host " + tag.name() + " is still " + instance.state().nameAsString() + ". Run the command again to continue waiting");
+                throw RemoteException.stillOpen("Instance " + id + " of host " + tag.name() + " is still "
+                        + instance.state().nameAsString() + ". Run the command again to continue waiting");
             }
         }
     }
 
     private Instance describe(String id) throws RemoteException, InterruptedException {
-        return cloud.callRetryingNotFound("DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
+        return cloud.callRetryingNotFound(
+                        "DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
                 .reservations()
                 .getFirst()
                 .instances()

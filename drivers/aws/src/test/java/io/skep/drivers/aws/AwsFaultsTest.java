@@ -61,9 +61,13 @@ class AwsFaultsTest {
             assertThat(host.ready()).as("response %d lost", lost).isTrue();
             assertThat(losing.mutations).as("response %d lost", lost).hasSizeGreaterThan(mutations);
             assertThat(account.instances(topology)).as("response %d lost", lost).hasSize(1);
-            assertThat(account.countResources(topology)).as("response %d lost", lost).isEqualTo(objects);
+            assertThat(account.countResources(topology))
+                    .as("response %d lost", lost)
+                    .isEqualTo(objects);
             account.driver().destroy(site(), tag("alpha"));
-            assertThat(account.countResources(topology)).as("response %d lost", lost).isZero();
+            assertThat(account.countResources(topology))
+                    .as("response %d lost", lost)
+                    .isZero();
         }
     }
 
@@ -178,7 +182,8 @@ class AwsFaultsTest {
         "VcpuLimitExceeded, eu-central-1, Service Quotas",
         "InstanceLimitExceeded, eu-central-1, Service Quotas",
     })
-    void reports_a_capacity_shortage_with_location_and_advice(String code, String location, String advice) throws Exception {
+    void reports_a_capacity_shortage_with_location_and_advice(String code, String location, String advice)
+            throws Exception {
         ec2.failNext("RunInstances", code);
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))

@@ -79,7 +79,8 @@ class AwsGroupsTest {
     @Test
     void updates_rules_to_match_settings_and_keeps_manually_added_rules() throws Exception {
         create(Map.of());
-        String hostGroupId = new Ec2SecurityGroups(new Ec2Region(account.client(), Ec2TestAccount.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
+        String hostGroupId = new Ec2SecurityGroups(new Ec2Region(
+                        account.client(), Ec2TestAccount.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
                 .findHostGroup(tag())
                 .orElseThrow()
                 .groupId();
@@ -137,7 +138,8 @@ class AwsGroupsTest {
             assertThat(endpoint.address())
                     .isEqualTo(account.instances(topology).getFirst().privateIpAddress());
         });
-        assertThat(ec2.firstMutation("RunInstances")).containsEntry("NetworkInterface.1.AssociatePublicIpAddress", "false");
+        assertThat(ec2.firstMutation("RunInstances"))
+                .containsEntry("NetworkInterface.1.AssociatePublicIpAddress", "false");
         // The jump host connects from its private address, which ssh_from does not cover.
         assertThat(rules()).contains("tcp 22-22 members", "tcp 22-22 198.51.100.7/32");
     }

@@ -83,8 +83,8 @@ class AwsRequestsTest {
     @Test
     void trusts_the_generated_host_key_and_sends_its_private_key_only_in_user_data() throws Exception {
         Endpoint endpoint = create(Map.of()).endpoint().orElseThrow();
-        String userData =
-                new String(Base64.getDecoder().decode(ec2.firstMutation("RunInstances").get("UserData")), StandardCharsets.UTF_8);
+        String userData = new String(
+                Base64.getDecoder().decode(ec2.firstMutation("RunInstances").get("UserData")), StandardCharsets.UTF_8);
 
         assertThat(endpoint.trust())
                 .isInstanceOfSatisfying(
@@ -157,8 +157,8 @@ class AwsRequestsTest {
         Map<String, Value> tags = Map.of("tags", Values.textEntries(Map.of("team", "shop", "stage", "test")));
         Found host = create(tags);
         account.client()
-                .createTags(request ->
-                        request.resources(host.id()).tags(new Ec2Tags(Map.of("team", "nobody", "cost", "low")).toSdk()));
+                .createTags(request -> request.resources(host.id())
+                        .tags(new Ec2Tags(Map.of("team", "nobody", "cost", "low")).toSdk()));
         account.client()
                 .deleteTags(request -> request.resources(host.id()).tags(new Ec2Tags(Map.of("stage", "test")).toSdk()));
 

@@ -69,7 +69,8 @@ final class MotoServer {
                 Thread.sleep(200);
             }
         }
-        throw new IllegalStateException("Moto did not start. Run `bin/moto.sh " + port + "` to see why and how to install it.");
+        throw new IllegalStateException(
+                "Moto did not start. Run `bin/moto.sh " + port + "` to see why and how to install it.");
     }
 
     private static int freePort() throws IOException {

@@ -36,7 +36,8 @@ class SettingsTest {
         assertThat(problems(Map.of("ssh_from", Value.NOTHING, "security_groups", Values.texts(List.of("sg-1")))))
                 .isEmpty();
         Entries jumpHost = Entries.of(Map.of("host", Values.text("gate")));
-        assertThat(problems(Map.of("ssh_from", Value.NOTHING, "jump", jumpHost))).isEmpty();
+        assertThat(problems(Map.of("ssh_from", Value.NOTHING, "jump", jumpHost)))
+                .isEmpty();
     }
 
     @ParameterizedTest

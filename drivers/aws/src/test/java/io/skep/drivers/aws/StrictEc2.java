@@ -145,7 +145,8 @@ final class StrictEc2 implements SdkHttpClient {
 
     private Response handle(HttpExecuteRequest request) throws IOException {
         Map<String, String> params = parameters(request);
-        destinations.add(request.httpRequest().host() + ":" + request.httpRequest().port());
+        destinations.add(
+                request.httpRequest().host() + ":" + request.httpRequest().port());
         String action = params.getOrDefault("Action", "");
         allActions.add(action);
         Optional<Fault> next =

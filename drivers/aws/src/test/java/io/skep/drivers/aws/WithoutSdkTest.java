@@ -43,7 +43,8 @@ class WithoutSdkTest {
     @Test
     void describes_and_validates_settings_without_the_aws_sdk(@TempDir Path directory) throws IOException {
         URL classes = AwsDriver.class.getProtectionDomain().getCodeSource().getLocation();
-        try (SdkHidingClassLoader loader = new SdkHidingClassLoader(new URL[] {classes}, AwsDriver.class.getClassLoader())) {
+        try (SdkHidingClassLoader loader =
+                new SdkHidingClassLoader(new URL[] {classes}, AwsDriver.class.getClassLoader())) {
             Driver driver = ServiceLoader.load(Driver.class, loader).findFirst().orElseThrow();
             Entries settings = Entries.of(Map.of("region", Values.text("eu-central-1")));
 

@@ -26,7 +26,8 @@ final class ComputeRequests {
     private final GlobalOperationsClient globalOperations;
     private final Pace pace;
 
-    ComputeRequests(String project, ZoneOperationsClient zoneOperations, GlobalOperationsClient globalOperations, Pace pace) {
+    ComputeRequests(
+            String project, ZoneOperationsClient zoneOperations, GlobalOperationsClient globalOperations, Pace pace) {
         this.project = project;
         this.zoneOperations = zoneOperations;
         this.globalOperations = globalOperations;
@@ -79,7 +80,8 @@ final class ComputeRequests {
      * Sends the request under a single request ID and waits for its operation to finish. Returns false if Google
      * responds with the given HTTP status or error code, which means that there was nothing to do.
      */
-    private boolean executeIgnoring(int status, String errorCode, String description, Function<String, Operation> request)
+    private boolean executeIgnoring(
+            int status, String errorCode, String description, Function<String, Operation> request)
             throws RemoteException {
         String requestId = UUID.randomUUID().toString();
         Optional<Operation> started = callWithRetries(description, () -> {

@@ -37,7 +37,9 @@ record DefaultProject(Map<String, String> environment) {
      * @throws UserError if there is none; the message explains how to set one
      */
     String require() {
-        return find().orElseThrow(() -> new UserError("No Google Cloud project is set. Add project = \"my-project\" to the driver block, or run" + " `export GOOGLE_CLOUD_PROJECT=my-project`."));
+        return find().orElseThrow(() ->
+                new UserError("No Google Cloud project is set. Add project = \"my-project\" to the driver block, or run"
+                        + " `export GOOGLE_CLOUD_PROJECT=my-project`."));
     }
 
     /** Reads the project ID, and nothing else, from the credentials file. */
@@ -58,6 +60,7 @@ record DefaultProject(Map<String, String> environment) {
         String explicitPath = environment.getOrDefault("GOOGLE_APPLICATION_CREDENTIALS", "");
         String home = environment.getOrDefault("HOME", "");
         String configDirectory = environment.getOrDefault("CLOUDSDK_CONFIG", home + "/.config/gcloud");
-        return Path.of(explicitPath.isEmpty() ? configDirectory + "/application_default_credentials.json" : explicitPath);
+        return Path.of(
+                explicitPath.isEmpty() ? configDirectory + "/application_default_credentials.json" : explicitPath);
     }
 }

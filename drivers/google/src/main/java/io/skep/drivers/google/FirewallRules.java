@@ -99,7 +99,8 @@ final class FirewallRules {
     private String ruleName(String purpose, Firewall.Builder rule) {
         String content = owner + " " + network + " "
                 + HexFormat.of().formatHex(rule.build().toByteArray());
-        return GoogleLabels.PREFIX + GoogleNames.readablePrefix(owner.topology(), 24) + "-" + purpose + "-" + GoogleNames.digest(content);
+        return GoogleLabels.PREFIX + GoogleNames.readablePrefix(owner.topology(), 24) + "-" + purpose + "-"
+                + GoogleNames.digest(content);
     }
 
     private static Allowed allowed(String protocol, List<String> ports) {

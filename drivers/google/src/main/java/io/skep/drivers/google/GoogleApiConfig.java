@@ -40,17 +40,21 @@ record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoin
                 GlobalOperationsSettings.defaultHttpJsonTransportProviderBuilder());
         ComputeRequests requests = new ComputeRequests(
                 project,
-                ZoneOperationsClient.create(
-                        zoneOperations.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
-                GlobalOperationsClient.create(
-                        globalOperations.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
+                ZoneOperationsClient.create(zoneOperations
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()),
+                GlobalOperationsClient.create(globalOperations
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()),
                 pace);
         return new SdkComputeApi(
                 project,
-                InstancesClient.create(
-                        instances.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
-                FirewallsClient.create(
-                        firewalls.applyToAllUnaryMethods(GoogleApiConfig::disableRetries).build()),
+                InstancesClient.create(instances
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()),
+                FirewallsClient.create(firewalls
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()),
                 requests);
     }
 

@@ -32,8 +32,13 @@ final class GoogleCapacityException extends RemoteException {
                         zone.replaceFirst("-[a-z]+$", ""),
                         errorCode,
                         errorMessage,
-                        "Request an increase on the \"Quotas\" page of project " + project + ", use zones in another region, or destroy resources that you no longer need.")
+                        "Request an increase on the \"Quotas\" page of project " + project
+                                + ", use zones in another region, or destroy resources that you no longer need.")
                 : new CapacityShortage(
-                        machineType, zone, errorCode, errorMessage, "Choose other zones or another machine_type, or run `skep apply` again later.");
+                        machineType,
+                        zone,
+                        errorCode,
+                        errorMessage,
+                        "Choose other zones or another machine_type, or run `skep apply` again later.");
     }
 }

@@ -51,7 +51,8 @@ final class GoogleErrors {
     static RemoteException translate(String description, String project, ApiException failure) {
         if (status(failure) == 0) {
             String reason = String.valueOf(failure.getMessage());
-            return new RemoteException(description + " failed: Compute Engine did not respond (" + reason + ")", true, failure);
+            return new RemoteException(
+                    description + " failed: Compute Engine did not respond (" + reason + ")", true, failure);
         }
         ErrorResponse errorResponse = parseError(failure);
         // Omit the cause: it quotes the request, which may contain a private host key.
@@ -59,12 +60,15 @@ final class GoogleErrors {
     }
 
     static RemoteException translate(String description, String project, Operation failure) {
-        Errors firstError = failure.getError().getErrorsList().stream().findFirst().orElse(Errors.getDefaultInstance());
-        ErrorResponse errorResponse = new ErrorResponse(failure.getHttpErrorStatusCode(), firstError.getCode(), firstError.getMessage());
+        Errors firstError =
+                failure.getError().getErrorsList().stream().findFirst().orElse(Errors.getDefaultInstance());
+        ErrorResponse errorResponse =
+                new ErrorResponse(failure.getHttpErrorStatusCode(), firstError.getCode(), firstError.getMessage());
         return toException(description, project, errorResponse, false);
     }
 
-    private static RemoteException toException(String description, String project, ErrorResponse errorResponse, boolean retryable) {
+    private static RemoteException toException(
+            String description, String project, ErrorResponse errorResponse, boolean retryable) {
         String message = description + " failed: " + errorResponse.message() + advice(project, errorResponse);
         return QUOTA_REASONS.contains(errorResponse.reason()) || ZONE_EXHAUSTED_REASONS.contains(errorResponse.reason())
                 ? new GoogleCapacityException(errorResponse.reason(), errorResponse.message(), message)
@@ -84,7 +88,8 @@ final class GoogleErrors {
                 switch (errorResponse.status()) {
                     case 401 -> " Run `gcloud auth application-default login`.";
                     case 403 ->
-                        " The credentials need the Compute Admin role (roles/compute.admin) in project " + project + ". If service_account is set, they also need the Service Account User role.";
+                        " The credentials need the Compute Admin role (roles/compute.admin) in project " + project
+                                + ". If service_account is set, they also need the Service Account User role.";
                     default -> "";
                 };
         };

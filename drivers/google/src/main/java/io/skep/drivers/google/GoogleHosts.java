@@ -54,7 +54,8 @@ final class GoogleHosts {
             }
             return Optional.empty();
         }
-        return Optional.of(ObservedInstance.read(instances, site, tag, instance.get()).toFound());
+        return Optional.of(
+                ObservedInstance.read(instances, site, tag, instance.get()).toFound());
     }
 
     Optional<String> describeLeftovers(Site site) throws RemoteException {
@@ -72,13 +73,18 @@ final class GoogleHosts {
                 .orElseThrow(() -> new DriverUnavailableException("no Google Cloud project is set in the environment"));
         ComputeApi api = openForListing(project);
         List<Tagged> hosts = new ArrayList<>();
-        for (Instance instance : api.listInstances(GoogleLabels.filter(site.owner().topology()))) {
+        for (Instance instance :
+                api.listInstances(GoogleLabels.filter(site.owner().topology()))) {
             Optional<HostTag> tag = GoogleLabels.readTag(instance)
-                    .filter(candidate -> candidate.owner().topology().equals(site.owner().topology()));
+                    .filter(candidate ->
+                            candidate.owner().topology().equals(site.owner().topology()));
             if (tag.isPresent()) {
-                TopologyInstances instances = new TopologyInstances(api, tag.get().owner());
+                TopologyInstances instances =
+                        new TopologyInstances(api, tag.get().owner());
                 hosts.add(new Tagged(
-                        tag.get(), ObservedInstance.read(instances, site, tag.get(), instance).toFound()));
+                        tag.get(),
+                        ObservedInstance.read(instances, site, tag.get(), instance)
+                                .toFound()));
             }
         }
         return hosts;
@@ -132,7 +138,8 @@ final class GoogleHosts {
      * Deletes what no host needs any longer: unused firewall rules and, after the last instance, the SSH key. Rules are
      * skipped unless requested, because a user who has skep create none may not have permission to list them.
      */
-    private void cleanUp(TopologyInstances instances, Site site, boolean includeRules) throws RemoteException, InterruptedException {
+    private void cleanUp(TopologyInstances instances, Site site, boolean includeRules)
+            throws RemoteException, InterruptedException {
         Lock writeLock = lockFor(instances).writeLock();
         writeLock.lockInterruptibly();
         try {

@@ -66,8 +66,8 @@ final class GoogleLabels {
         }
         try {
             Ownership owner = new Ownership(entries.getOrDefault(TOPOLOGY, ""), entries.getOrDefault(LINEAGE, ""));
-            return Optional.of(
-                    new HostTag(owner, Address.parse(entries.getOrDefault(ADDRESS, "")), entries.getOrDefault(NAME, "")));
+            return Optional.of(new HostTag(
+                    owner, Address.parse(entries.getOrDefault(ADDRESS, "")), entries.getOrDefault(NAME, "")));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

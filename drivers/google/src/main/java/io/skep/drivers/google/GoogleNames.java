@@ -44,7 +44,8 @@ final class GoogleNames {
     static String readablePrefix(String text, int length) {
         String sanitized =
                 text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^[^a-z]+", "");
-        String truncated = sanitized.substring(0, Math.min(length, sanitized.length())).replaceFirst("-+$", "");
+        String truncated =
+                sanitized.substring(0, Math.min(length, sanitized.length())).replaceFirst("-+$", "");
         return truncated.isEmpty() ? "x" : truncated;
     }
 

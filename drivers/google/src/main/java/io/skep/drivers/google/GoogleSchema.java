@@ -72,7 +72,8 @@ final class GoogleSchema {
                     optional("firewall", BOOL, "Whether skep creates firewall rules. Default: true."),
                     optional("ssh_from", TEXT_SET, "IPv4 ranges that may connect by SSH, such as \"203.0.113.7/32\"."),
                     optional("engine_from", TEXT_SET, "IPv4 ranges that may connect to the engine's TLS port 2376."),
-                    optional("open_ports", TEXT_SET, "Ports open to the internet, such as \"80\" or \"8000-8010/udp\"."),
+                    optional(
+                            "open_ports", TEXT_SET, "Ports open to the internet, such as \"80\" or \"8000-8010/udp\"."),
                     optional("tags", TEXT_SET, "Additional network tags, for your own firewall rules and routes."),
                     optional("service_account", TEXT, "Email address of the instance's service account. Default: none.")
                             .replacing(),
@@ -94,9 +95,7 @@ final class GoogleSchema {
                     optional("user", TEXT, "The SSH user. Default: skep.").replacing(),
                     optional("labels", TEXT_MAP, "Labels of the instance and its disks."),
                     optional(
-                            "metadata",
-                            TEXT_MAP,
-                            "Metadata of the instance, such as user-data or startup-script-url."),
+                            "metadata", TEXT_MAP, "Metadata of the instance, such as user-data or startup-script-url."),
                     optional("endpoint", TEXT, "URL of a Compute Engine emulator, which is used without credentials."))
             .withAliases("google-", MACHINE_FLAGS);
 

@@ -55,7 +55,8 @@ record GoogleSettings(Entries values) {
         }
         String numericSuffix = host.replaceFirst("^.*?(\\d{0,9})$", "$1");
         CRC32 prefixHash = new CRC32();
-        prefixHash.update(host.substring(0, host.length() - numericSuffix.length()).getBytes(UTF_8));
+        prefixHash.update(
+                host.substring(0, host.length() - numericSuffix.length()).getBytes(UTF_8));
         long index = prefixHash.getValue() + (numericSuffix.isEmpty() ? 0 : Long.parseLong(numericSuffix));
         return Optional.of(zones.get((int) (index % zones.size())));
     }
@@ -100,6 +101,8 @@ record GoogleSettings(Entries values) {
 
     /** Returns whether SSH connects to the host's private address. */
     boolean usesPrivateAddress() {
-        return isEnabled("private_only") || isEnabled("reach_privately") || text("via").isPresent();
+        return isEnabled("private_only")
+                || isEnabled("reach_privately")
+                || text("via").isPresent();
     }
 }

@@ -36,26 +36,31 @@ final class GoogleSettingsValidator {
 
     private void checkZoneAndImage() {
         if (!isSet("zone") && !isSet("zones")) {
-            problems.add("A zone is required. Set zone = \"europe-west1-b\", or zones = [...] to spread hosts across zones.");
+            problems.add(
+                    "A zone is required. Set zone = \"europe-west1-b\", or zones = [...] to spread hosts across zones.");
         }
         if (isSet("zone") && isSet("zones")) {
             problems.add("zone and zones are mutually exclusive. Use zone for a fixed zone, or zones to spread hosts.");
         }
         if (isSet("image") && isSet("image_family")) {
-            problems.add("image and image_family are mutually exclusive. Use image for a specific image," + " or image_family for the newest in a family.");
+            problems.add("image and image_family are mutually exclusive. Use image for a specific image,"
+                    + " or image_family for the newest in a family.");
         }
     }
 
     private void checkNetwork() {
         if (isSet("subnetwork") && !isSet("network")) {
-            problems.add("subnetwork requires network, because skep creates firewall rules there. Set network = \"...\".");
+            problems.add(
+                    "subnetwork requires network, because skep creates firewall rules there. Set network = \"...\".");
         }
     }
 
     private void checkAccess() {
         boolean firewall = Values.boolOf(settings, "firewall").orElse(true);
         if (firewall && !isSet("ssh_from") && !isSet("via")) {
-            problems.add("No address is allowed to connect by SSH. Set ssh_from = [\"203.0.113.7/32\"] with your own address" + " (\"0.0.0.0/0\" allows everyone), or firewall = false if the network already has rules.");
+            problems.add(
+                    "No address is allowed to connect by SSH. Set ssh_from = [\"203.0.113.7/32\"] with your own address"
+                            + " (\"0.0.0.0/0\" allows everyone), or firewall = false if the network already has rules.");
         }
         for (String setting : List.of("ssh_from", "engine_from", "open_ports")) {
             if (!firewall && isSet(setting)) {
@@ -65,13 +70,15 @@ final class GoogleSettingsValidator {
         for (String setting : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, setting)) {
                 if (Cidr.parseIpv4(range).isEmpty()) {
-                    problems.add(setting + ": \"" + range + "\" is not an IPv4 range. Use a value such as 203.0.113.0/24.");
+                    problems.add(
+                            setting + ": \"" + range + "\" is not an IPv4 range. Use a value such as 203.0.113.0/24.");
                 }
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!FirewallPorts.SYNTAX.matcher(port).matches()) {
-                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as 80 or 8000-8010/udp.");
+                problems.add(
+                        "open_ports: \"" + port + "\" is not a valid port. Use a value such as 80 or 8000-8010/udp.");
             }
         }
         if (Values.boolOf(settings, "private_only").orElse(false) && isSet("external_address")) {
@@ -82,17 +89,23 @@ final class GoogleSettingsValidator {
     private void checkUserLabelsAndMetadata() {
         Values.textOf(settings, "user")
                 .filter(user -> !USER.matcher(user).matches() || user.equals("root"))
-                .ifPresent(user -> problems.add("user: \"" + user + "\" cannot log in to Google's images. Use a name other than root" + " that consists of lowercase letters and digits."));
+                .ifPresent(user -> problems.add(
+                        "user: \"" + user + "\" cannot log in to Google's images. Use a name other than root"
+                                + " that consists of lowercase letters and digits."));
         Values.textMapOf(settings, "labels").forEach((label, value) -> {
-            if (!LABEL_KEY.matcher(label).matches() || !LABEL_VALUE.matcher(value).matches()) {
-                problems.add("labels: " + label + " = \"" + value + "\" is invalid. Label keys and values may have at most 63" + " lowercase letters, digits, underscores and hyphens. Keys must start with a letter.");
+            if (!LABEL_KEY.matcher(label).matches()
+                    || !LABEL_VALUE.matcher(value).matches()) {
+                problems.add("labels: " + label + " = \"" + value
+                        + "\" is invalid. Label keys and values may have at most 63"
+                        + " lowercase letters, digits, underscores and hyphens. Keys must start with a letter.");
             } else if (label.startsWith(GoogleLabels.PREFIX)) {
                 problems.add("labels: " + label + " is reserved. skep uses such labels to find its hosts.");
             }
         });
         for (String key : Values.entriesOf(settings, "metadata").entries().keySet()) {
             if (RESERVED_METADATA.contains(key) || key.startsWith(GoogleLabels.PREFIX)) {
-                problems.add("metadata: " + key + " is reserved for skep. You can use startup-script-url and user-data.");
+                problems.add(
+                        "metadata: " + key + " is reserved for skep. You can use startup-script-url and user-data.");
             }
         }
     }

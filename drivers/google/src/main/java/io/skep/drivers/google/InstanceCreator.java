@@ -47,8 +47,9 @@ final class InstanceCreator {
         this.tag = tag;
         this.pace = pace;
         this.settings = new GoogleSettings(site.settings());
-        this.ruleNames =
-                FirewallRules.of(tag.owner(), settings).stream().map(Firewall::getName).toList();
+        this.ruleNames = FirewallRules.of(tag.owner(), settings).stream()
+                .map(Firewall::getName)
+                .toList();
     }
 
     /**
@@ -56,7 +57,8 @@ final class InstanceCreator {
      */
     void create() throws RemoteException, InterruptedException {
         String zone = settings.zone(tag.name())
-                .orElseThrow(() -> new UserError("Host " + tag.name() + " has no zone. Set zone or zones in its driver block."));
+                .orElseThrow(() ->
+                        new UserError("Host " + tag.name() + " has no zone. Set zone or zones in its driver block."));
         Optional<Instance> existing = awaitStableStatus(instances.findInstance(tag));
         if (existing.isEmpty()) {
             instances.rejectForeignInstance(tag, zone);
@@ -105,7 +107,11 @@ final class InstanceCreator {
         InstanceMetadata current = InstanceMetadata.of(instance);
         InstanceMetadata desired = current.updatedTo(permanentMetadata(current.get(InstanceMetadata.HOST_KEY)));
         if (!desired.equals(current)) {
-            instances.api().update(instance, desired.toApiMetadata(instance.getMetadata().getFingerprint()));
+            instances
+                    .api()
+                    .update(
+                            instance,
+                            desired.toApiMetadata(instance.getMetadata().getFingerprint()));
         }
     }
 
@@ -113,11 +119,14 @@ final class InstanceCreator {
         site.say("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
         SshKey hostKey = SshKey.make(tag.name());
         InstanceMetadata metadata = permanentMetadata(hostKey.publicLine());
-        boolean created = instances.api()
+        boolean created = instances
+                .api()
                 .insert(
                         zone,
                         new InstanceRequest(tag, settings, zone)
-                                .build(metadata.withStartupScript(StartupScript.render(settings.user(), hostKey)), desiredTags(Set.of())));
+                                .build(
+                                        metadata.withStartupScript(StartupScript.render(settings.user(), hostKey)),
+                                        desiredTags(Set.of())));
         if (!created) {
             instances.rejectForeignInstance(tag, zone);
         }
@@ -128,14 +137,16 @@ final class InstanceCreator {
      * Waits until the instance is running or stopped, and returns it. Returns empty if the instance does not exist or
      * was being deleted.
      */
-    private Optional<Instance> awaitStableStatus(Optional<Instance> initial) throws RemoteException, InterruptedException {
+    private Optional<Instance> awaitStableStatus(Optional<Instance> initial)
+            throws RemoteException, InterruptedException {
         Instant deadline = pace.now().plus(TIMEOUT);
         Optional<Instance> instance = initial;
         while (instance.isPresent()
                 && !instance.get().getStatus().equals("RUNNING")
                 && !STOPPED_STATUSES.contains(instance.get().getStatus())) {
             if (pace.now().isAfter(deadline)) {
-                throw RemoteException.stillOpen("The instance of host " + tag.name() + " is still " + instance.get().getStatus() + " after " + TIMEOUT.toMinutes() + " minutes");
+                throw RemoteException.stillOpen("The instance of host " + tag.name() + " is still "
+                        + instance.get().getStatus() + " after " + TIMEOUT.toMinutes() + " minutes");
             }
             pace.pause(POLL_INTERVAL);
             instance = instances.findInstance(tag);
@@ -162,13 +173,18 @@ final class InstanceCreator {
         site.say("Waiting for the first boot of " + instance.getName());
         String expectedHostKey = metadata.get(InstanceMetadata.HOST_KEY);
         Instant deadline = pace.now().plus(TIMEOUT);
-        while (!instances.api()
+        while (!instances
+                .api()
                 .getGuestAttributes(instance)
                 .getOrDefault(StartupScript.COMPLETION_ATTRIBUTE, "")
                 .equals(expectedHostKey)) {
             if (pace.now().isAfter(deadline)) {
                 throw new RemoteException(
-                        "Host " + tag.name() + " did not report the end of its first boot within " + TIMEOUT.toMinutes() + " minutes. The host needs Google's guest agent, and guest attributes must be allowed." + " To see its boot log, run `gcloud compute instances get-serial-port-output " + instance.getName() + " --project " + instances.api().project() + "`.",
+                        "Host " + tag.name() + " did not report the end of its first boot within " + TIMEOUT.toMinutes()
+                                + " minutes. The host needs Google's guest agent, and guest attributes must be allowed."
+                                + " To see its boot log, run `gcloud compute instances get-serial-port-output "
+                                + instance.getName() + " --project "
+                                + instances.api().project() + "`.",
                         true);
             }
             pace.pause(POLL_INTERVAL);
@@ -184,7 +200,8 @@ final class InstanceCreator {
         if (current.equals(Set.copyOf(desired))) {
             return;
         }
-        instances.api()
+        instances
+                .api()
                 .update(
                         instance,
                         Tags.newBuilder()
@@ -195,7 +212,9 @@ final class InstanceCreator {
 
     private void updateLabels(Instance instance) throws RemoteException {
         Map<String, String> desired = new TreeMap<>(instance.getLabelsMap());
-        desired.keySet().removeAll(Values.textMapOf(previousSettings(instance), "labels").keySet());
+        desired.keySet()
+                .removeAll(
+                        Values.textMapOf(previousSettings(instance), "labels").keySet());
         desired.putAll(InstanceRequest.labels(tag, settings));
         if (!desired.equals(instance.getLabelsMap())) {
             instances.api().update(instance, desired);

@@ -33,7 +33,8 @@ record InstanceMetadata(Map<String, String> entries) {
     }
 
     /** Returns the metadata that a host keeps for its whole lifetime. */
-    static InstanceMetadata permanent(HostTag tag, GoogleSettings settings, String hostKeyLine, String authorizedKeyLine) {
+    static InstanceMetadata permanent(
+            HostTag tag, GoogleSettings settings, String hostKeyLine, String authorizedKeyLine) {
         TreeMap<String, String> entries = new TreeMap<>(Values.textMapOf(settings.values(), "metadata"));
         entries.put(USER_KEYS, String.join(",", entries.keySet()));
         entries.putAll(GoogleLabels.metadata(tag));

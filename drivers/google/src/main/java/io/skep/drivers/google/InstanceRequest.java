@@ -92,8 +92,8 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
 
     private AttachedDiskInitializeParams.Builder diskParams(String typeSetting) {
         return AttachedDiskInitializeParams.newBuilder()
-                .setDiskType(
-                        "zones/" + zone + "/diskTypes/" + settings.text(typeSetting).orElse("pd-balanced"))
+                .setDiskType("zones/" + zone + "/diskTypes/"
+                        + settings.text(typeSetting).orElse("pd-balanced"))
                 .putAllLabels(labels(tag, settings));
     }
 

@@ -21,8 +21,10 @@ import java.util.Optional;
 /** The observed state of a host, derived from its instance and its topology's firewall rules. */
 record ObservedInstance(Site site, HostTag tag, Instance instance, Entries storedSettings, List<Firewall> rules) {
 
-    static ObservedInstance read(TopologyInstances instances, Site site, HostTag tag, Instance instance) throws RemoteException {
-        Entries storedSettings = SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
+    static ObservedInstance read(TopologyInstances instances, Site site, HostTag tag, Instance instance)
+            throws RemoteException {
+        Entries storedSettings =
+                SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
         // A user who has skep create no firewall rules may not have permission to list them.
         List<Firewall> rules = new GoogleSettings(storedSettings).managesFirewall() ? instances.listRules() : List.of();
         return new ObservedInstance(site, tag, instance, storedSettings, rules);
@@ -95,6 +97,7 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
         String machineTypeUrl = instance.getMachineType();
         return storedSettings.get("machine_type") instanceof Value.Nothing
                 ? storedSettings
-                : storedSettings.with("machine_type", Values.text(machineTypeUrl.substring(machineTypeUrl.lastIndexOf('/') + 1)));
+                : storedSettings.with(
+                        "machine_type", Values.text(machineTypeUrl.substring(machineTypeUrl.lastIndexOf('/') + 1)));
     }
 }

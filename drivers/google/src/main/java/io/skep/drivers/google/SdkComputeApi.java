@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Implements {@link ComputeApi} with Google's SDK, which uses JSON over HTTP. */
-record SdkComputeApi(String project, InstancesClient instances, FirewallsClient firewallsClient, ComputeRequests requests)
+record SdkComputeApi(
+        String project, InstancesClient instances, FirewallsClient firewallsClient, ComputeRequests requests)
         implements ComputeApi {
 
     @Override
@@ -206,7 +207,8 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     public void insert(Firewall rule) throws RemoteException {
         requests.create(
                 "Creating firewall rule " + rule.getName(),
-                requestId -> firewallsClient.insertCallable()
+                requestId -> firewallsClient
+                        .insertCallable()
                         .call(InsertFirewallRequest.newBuilder()
                                 .setProject(project)
                                 .setRequestId(requestId)
@@ -218,7 +220,8 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     public void delete(Firewall rule) throws RemoteException {
         requests.delete(
                 "Deleting firewall rule " + rule.getName(),
-                requestId -> firewallsClient.deleteCallable()
+                requestId -> firewallsClient
+                        .deleteCallable()
                         .call(DeleteFirewallRequest.newBuilder()
                                 .setProject(project)
                                 .setFirewall(rule.getName())

@@ -41,7 +41,8 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
         if (cached != null) {
             return cached;
         }
-        CredentialsProvider credentials = key.endpoint().isPresent() ? NoCredentialsProvider.create() : defaultCredentials();
+        CredentialsProvider credentials =
+                key.endpoint().isPresent() ? NoCredentialsProvider.create() : defaultCredentials();
         try {
             ComputeApi api = new GoogleApiConfig(credentials, key.endpoint(), pace).open(key.project());
             clients.put(key, api);
@@ -57,7 +58,9 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
                     GoogleCredentials.getApplicationDefault().createScoped(SCOPES));
         } catch (IOException e) {
             // Omit the cause: it may quote the credentials file, which is secret.
-            throw new MissingCredentialsException("Google credentials are missing or cannot be read." + " Run `gcloud auth application-default login`. To use a service account key instead, run" + " `export GOOGLE_APPLICATION_CREDENTIALS=/path/to/key.json`.");
+            throw new MissingCredentialsException("Google credentials are missing or cannot be read."
+                    + " Run `gcloud auth application-default login`. To use a service account key instead, run"
+                    + " `export GOOGLE_APPLICATION_CREDENTIALS=/path/to/key.json`.");
         }
     }
 }

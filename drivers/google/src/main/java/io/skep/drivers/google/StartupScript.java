@@ -37,7 +37,8 @@ final class StartupScript {
     private static String loadBody() {
         try (InputStream stream = StartupScript.class.getResourceAsStream("startup.sh")) {
             if (stream == null) {
-                throw new IllegalStateException("resource startup.sh is missing from the package of " + StartupScript.class);
+                throw new IllegalStateException(
+                        "resource startup.sh is missing from the package of " + StartupScript.class);
             }
             return new String(stream.readAllBytes(), UTF_8);
         } catch (IOException e) {

@@ -20,8 +20,9 @@ record TopologyInstances(ComputeApi api, Ownership owner) {
     /** Returns the instance of a host, regardless of its name and zone. */
     Optional<Instance> findInstance(HostTag tag) throws RemoteException {
         return api.listInstances(GoogleLabels.filter(tag)).stream()
-                .filter(instance ->
-                        GoogleLabels.readTag(instance).filter(candidate -> isSameHost(candidate, tag)).isPresent())
+                .filter(instance -> GoogleLabels.readTag(instance)
+                        .filter(candidate -> isSameHost(candidate, tag))
+                        .isPresent())
                 .findFirst();
     }
 
@@ -43,9 +44,14 @@ record TopologyInstances(ComputeApi api, Ownership owner) {
     void rejectForeignInstance(HostTag tag, String zone) throws RemoteException {
         Optional<Instance> existing = api.findInstance(zone, GoogleNames.instanceName(tag));
         if (existing.isPresent()
-                && GoogleLabels.readTag(existing.get()).filter(candidate -> isSameHost(candidate, tag)).isEmpty()) {
+                && GoogleLabels.readTag(existing.get())
+                        .filter(candidate -> isSameHost(candidate, tag))
+                        .isEmpty()) {
             String name = existing.get().getName();
-            throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and " + GoogleLabels.describeOwner(existing.get()) + ". Delete it with `gcloud compute instances delete " + name + " --zone " + zone + " --project " + api.project() + "`, or rename this topology with skep { name = \"...\" }.");
+            throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and "
+                    + GoogleLabels.describeOwner(existing.get()) + ". Delete it with `gcloud compute instances delete "
+                    + name + " --zone " + zone + " --project " + api.project()
+                    + "`, or rename this topology with skep { name = \"...\" }.");
         }
     }
 
@@ -64,7 +70,9 @@ record TopologyInstances(ComputeApi api, Ownership owner) {
         }
         Set<String> tagsInUse = new HashSet<>();
         listInstances().forEach(instance -> tagsInUse.addAll(instance.getTags().getItemsList()));
-        return rules.stream().filter(rule -> !tagsInUse.contains(rule.getName())).toList();
+        return rules.stream()
+                .filter(rule -> !tagsInUse.contains(rule.getName()))
+                .toList();
     }
 
     /**

@@ -69,8 +69,8 @@ final class ComputeRequestSchema {
         } else if (value instanceof JsonObject object && !kind.equals("labels")) {
             for (var field : object.entrySet()) {
                 if (!FIELDS.getOrDefault(kind, Set.of()).contains(field.getKey())) {
-                    throw FakeComputeException.invalid("Invalid JSON payload received. Unknown name \"" + field.getKey() + "\" at '"
-                            + kind + "': Cannot find field.");
+                    throw FakeComputeException.invalid("Invalid JSON payload received. Unknown name \"" + field.getKey()
+                            + "\" at '" + kind + "': Cannot find field.");
                 }
                 validate(field.getKey(), field.getValue());
             }
@@ -83,8 +83,8 @@ final class ComputeRequestSchema {
 
     static void requireMatch(String field, String value, String regex) {
         if (!value.matches(regex)) {
-            throw FakeComputeException.invalid("Invalid value for field '" + field + "': '" + value + "'. Must be a match of regex '"
-                    + regex + "'");
+            throw FakeComputeException.invalid("Invalid value for field '" + field + "': '" + value
+                    + "'. Must be a match of regex '" + regex + "'");
         }
     }
 

@@ -67,8 +67,8 @@ class CredentialsTest {
 
     @Test
     void missing_or_invalid_credentials_explain_how_to_log_in_without_leaking_the_file() throws Exception {
-        Path invalidKeyFile =
-                Files.writeString(directory.resolve("key.json"), "{\"type\": \"hunter2\", \"private_key\": \"hunter2\"}");
+        Path invalidKeyFile = Files.writeString(
+                directory.resolve("key.json"), "{\"type\": \"hunter2\", \"private_key\": \"hunter2\"}");
         assertThat(findHostInSubprocess(directory.resolve("missing.json")))
                 .startsWith("Google credentials are missing or cannot be read")
                 .contains("Run `gcloud auth application-default login`")
@@ -81,7 +81,8 @@ class CredentialsTest {
     @Test
     void an_emulator_needs_no_credentials_and_no_thread_blocks_jvm_exit() throws Exception {
         try (FakeCompute compute = new FakeCompute()) {
-            assertThat(findHostInSubprocess(directory.resolve("missing.json"), compute.endpoint())).isEqualTo("Optional.empty");
+            assertThat(findHostInSubprocess(directory.resolve("missing.json"), compute.endpoint()))
+                    .isEqualTo("Optional.empty");
         }
     }
 }

@@ -99,7 +99,9 @@ final class FakeCompute implements AutoCloseable {
                 status = 501;
                 response = new FakeComputeException(501, "notImplemented", method + " " + path + ": " + e).body();
             }
-            if (mutating && (--dropResponseCountdown == 0 || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
+            if (mutating
+                    && (--dropResponseCountdown == 0
+                            || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
                 return;
             }
             byte[] bytes = response.toString().getBytes(StandardCharsets.UTF_8);
@@ -138,7 +140,8 @@ final class FakeCompute implements AutoCloseable {
         }
         JsonObject json =
                 body.isEmpty() ? new JsonObject() : JsonParser.parseString(body).getAsJsonObject();
-        JsonObject operation = new FakeComputeMutations(this, "https://www.googleapis.com" + PROJECT_PATH).handle(method, relativePath, json);
+        JsonObject operation = new FakeComputeMutations(this, "https://www.googleapis.com" + PROJECT_PATH)
+                .handle(method, relativePath, json);
         mutations.add(method + " " + relativePath);
         operations.remember(requestId, operation);
         return operation;

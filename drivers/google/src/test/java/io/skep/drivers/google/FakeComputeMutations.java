@@ -12,7 +12,9 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
 
     JsonObject handle(String method, String path, JsonObject body) {
         if (path.startsWith("global/firewalls")) {
-            return method.equals("POST") ? insertFirewall(path, body) : delete("global", path, compute.firewalls.byPath);
+            return method.equals("POST")
+                    ? insertFirewall(path, body)
+                    : delete("global", path, compute.firewalls.byPath);
         }
         String[] segments = path.split("/", -1);
         String scope = segments[0] + "/" + segments[1];
@@ -30,7 +32,8 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
             case "start" -> startInstance(scope, target, instance, "TERMINATED");
             case "stop" -> {
                 instance.addProperty("status", "STOPPING");
-                yield startOperation(scope, target, "stop", () -> instance.addProperty("status", "TERMINATED"), () -> {});
+                yield startOperation(
+                        scope, target, "stop", () -> instance.addProperty("status", "TERMINATED"), () -> {});
             }
             case "resume" -> startInstance(scope, target, instance, "SUSPENDED");
             case "setMetadata", "setTags", "setLabels" -> {
@@ -75,13 +78,15 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         return startOperation(scope, target, "delete", () -> resources.remove(target), () -> {});
     }
 
-    private JsonObject startOperation(String scope, String target, String type, Runnable onSuccess, Runnable onFailure) {
+    private JsonObject startOperation(
+            String scope, String target, String type, Runnable onSuccess, Runnable onFailure) {
         return compute.operations.start(baseUrl, scope, target, type, onSuccess, onFailure);
     }
 
     private static void requireAbsent(String target, Map<String, JsonObject> resources) {
         if (resources.containsKey(target)) {
-            throw new FakeComputeException(409, "alreadyExists", "The resource 'projects/acme/" + target + "' already exists");
+            throw new FakeComputeException(
+                    409, "alreadyExists", "The resource 'projects/acme/" + target + "' already exists");
         }
     }
 
@@ -91,7 +96,8 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
             throw FakeComputeException.notFound("projects/acme/" + target);
         }
         if (compute.operations.isInProgress(target)) {
-            throw new FakeComputeException(400, "resourceNotReady", "The resource 'projects/acme/" + target + "' is not ready");
+            throw new FakeComputeException(
+                    400, "resourceNotReady", "The resource 'projects/acme/" + target + "' is not ready");
         }
         return resource;
     }

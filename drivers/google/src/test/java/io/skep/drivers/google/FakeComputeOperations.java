@@ -32,7 +32,8 @@ final class FakeComputeOperations {
     /** If set, the error code and message with which the next operation fails instead of taking effect. */
     String @Nullable [] nextFailure;
 
-    JsonObject start(String baseUrl, String scope, String target, String type, Runnable onCompletion, Runnable onFailure) {
+    JsonObject start(
+            String baseUrl, String scope, String target, String type, Runnable onCompletion, Runnable onFailure) {
         String[] injectedFailure = nextFailure;
         nextFailure = null;
         Operation operation = new Operation(target, injectedFailure == null ? onCompletion : onFailure);
@@ -71,7 +72,8 @@ final class FakeComputeOperations {
     }
 
     boolean isInProgress(String target) {
-        return byPath.values().stream().anyMatch(operation -> operation.remainingTicks > 0 && operation.target.equals(target));
+        return byPath.values().stream()
+                .anyMatch(operation -> operation.remainingTicks > 0 && operation.target.equals(target));
     }
 
     JsonObject get(String path) {

@@ -39,8 +39,10 @@ final class FakeFirewalls {
         }
         for (JsonElement element : rule.getAsJsonArray(rule.has("allowed") ? "allowed" : "denied")) {
             JsonObject entry = element.getAsJsonObject();
-            if (entry.has("ports") && !PROTOCOLS_WITH_PORTS.contains(FakeInstances.requireString(entry, "IPProtocol"))) {
-                throw FakeComputeException.invalid("Ports may only be specified on rules whose protocol is one of TCP, UDP, SCTP.");
+            if (entry.has("ports")
+                    && !PROTOCOLS_WITH_PORTS.contains(FakeInstances.requireString(entry, "IPProtocol"))) {
+                throw FakeComputeException.invalid(
+                        "Ports may only be specified on rules whose protocol is one of TCP, UDP, SCTP.");
             }
         }
         rule.addProperty("kind", "compute#firewall");

@@ -29,7 +29,8 @@ final class FakeInstances {
                 scoped.add("instances", new JsonArray());
                 items.add(zone, scoped);
             }
-            if (requiredLabels.entrySet().stream().allMatch(label -> hasLabel(instance, label.getKey(), label.getValue()))) {
+            if (requiredLabels.entrySet().stream()
+                    .allMatch(label -> hasLabel(instance, label.getKey(), label.getValue()))) {
                 items.getAsJsonObject(zone).getAsJsonArray("instances").add(instance);
             }
         });
@@ -66,7 +67,9 @@ final class FakeInstances {
         ComputeRequestSchema.validateName(requireString(instance, "name"));
         ComputeRequestSchema.validateLabels(instance);
         ComputeRequestSchema.requireMatch(
-                "resource.machineType", requireString(instance, "machineType"), "zones/" + zone + "/machineTypes/[-a-z0-9]+");
+                "resource.machineType",
+                requireString(instance, "machineType"),
+                "zones/" + zone + "/machineTypes/[-a-z0-9]+");
         if (instance.has("hostname")) {
             ComputeRequestSchema.requireMatch(
                     "resource.hostname",
@@ -78,7 +81,8 @@ final class FakeInstances {
         }
         JsonArray disks = instance.getAsJsonArray("disks");
         if (disks.isEmpty() || !disks.get(0).getAsJsonObject().get("boot").getAsBoolean()) {
-            throw FakeComputeException.invalid("Invalid value for field 'resource.disks': ''. Boot disk must be specified.");
+            throw FakeComputeException.invalid(
+                    "Invalid value for field 'resource.disks': ''. Boot disk must be specified.");
         }
         JsonObject network = instance.getAsJsonArray("networkInterfaces").get(0).getAsJsonObject();
         sequence++;

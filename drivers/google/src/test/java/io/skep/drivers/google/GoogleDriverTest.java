@@ -39,8 +39,8 @@ class GoogleDriverTest extends PoweredContract {
 
     private static Driver driver(Pace pace, String endpoint) {
         SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(pace);
-        return new GoogleDriver(
-                () -> new GoogleHosts((project, _) -> apiFactory.forProject(project, Optional.of(endpoint)), Map.of(), pace));
+        return new GoogleDriver(() ->
+                new GoogleHosts((project, _) -> apiFactory.forProject(project, Optional.of(endpoint)), Map.of(), pace));
     }
 
     /**
@@ -95,7 +95,8 @@ class GoogleDriverTest extends PoweredContract {
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return String.valueOf(compute.instances.byPath.get("zones/europe-west1-b/instances/" + GoogleNames.instanceName(tag)));
+        return String.valueOf(
+                compute.instances.byPath.get("zones/europe-west1-b/instances/" + GoogleNames.instanceName(tag)));
     }
 
     @Test

@@ -119,10 +119,11 @@ class GoogleHostsTest {
         Found host = create("alpha", DEFAULT_SETTINGS);
         for (String status : List.of("TERMINATED", "SUSPENDED")) {
             instance("alpha").addProperty("status", status);
-            assertThat(driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha"))).hasValueSatisfying(stopped -> {
-                assertThat(stopped.ready()).isFalse();
-                assertThat(stopped.endpoint()).isEmpty();
-            });
+            assertThat(driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha")))
+                    .hasValueSatisfying(stopped -> {
+                        assertThat(stopped.ready()).isFalse();
+                        assertThat(stopped.endpoint()).isEmpty();
+                    });
             assertThat(create("alpha", DEFAULT_SETTINGS)).isEqualTo(host);
         }
         assertThat(compute.mutations)
@@ -236,7 +237,8 @@ class GoogleHostsTest {
 
     @Test
     void reaches_a_private_host_through_a_jump_host() throws Exception {
-        Found host = create("beta", settingsWith(Map.of("private_only", Values.bool(true), "via", Values.text("gate"))));
+        Found host =
+                create("beta", settingsWith(Map.of("private_only", Values.bool(true), "via", Values.text("gate"))));
         Endpoint endpoint = host.endpoint().orElseThrow();
         assertThat(endpoint.address()).startsWith("10.132.");
         assertThat(endpoint.via()).contains(new Jump.OfTopology("host.gate"));
@@ -250,7 +252,8 @@ class GoogleHostsTest {
 
     @Test
     void retries_rate_limit_and_backend_errors() throws Exception {
-        compute.queuedErrors.add(new FakeComputeException(429, "rateLimitExceeded", "Quota exceeded for quota metric 'Queries'"));
+        compute.queuedErrors.add(
+                new FakeComputeException(429, "rateLimitExceeded", "Quota exceeded for quota metric 'Queries'"));
         compute.queuedErrors.add(new FakeComputeException(503, "backendError", "Backend Error"));
         compute.queuedErrors.add(new FakeComputeException(403, "rateLimitExceeded", "Rate Limit Exceeded"));
         assertThat(create("alpha", DEFAULT_SETTINGS).ready()).isTrue();
@@ -259,14 +262,16 @@ class GoogleHostsTest {
 
     @Test
     void reports_api_errors_with_advice() throws Exception {
-        compute.queuedErrors.add(new FakeComputeException(403, "accessNotConfigured", "Compute Engine API has not been used in acme."));
+        compute.queuedErrors.add(
+                new FakeComputeException(403, "accessNotConfigured", "Compute Engine API has not been used in acme."));
         assertThatThrownBy(() -> driver.find(sites.site(DEFAULT_SETTINGS), sites.tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage(
-                        "Listing the instances of project acme failed: Compute Engine API has not been used in acme." + " Run `gcloud services enable compute.googleapis.com --project acme`.");
+                        "Listing the instances of project acme failed: Compute Engine API has not been used in acme."
+                                + " Run `gcloud services enable compute.googleapis.com --project acme`.");
 
-        assertThatThrownBy(() ->
-                        driver.find(sites.site(settingsWith(Map.of("project", Values.text("other")))), sites.tag("alpha")))
+        assertThatThrownBy(() -> driver.find(
+                        sites.site(settingsWith(Map.of("project", Values.text("other")))), sites.tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("'projects/other/aggregated/instances' was not found");
 

@@ -130,7 +130,8 @@ class GoogleSettingsTest {
         assertThatThrownBy(() -> new DefaultProject(Map.of("HOME", home.toString())).require())
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("export GOOGLE_CLOUD_PROJECT=my-project");
-        assertThat(new DefaultProject(Map.of("GOOGLE_CLOUD_PROJECT", "acme")).require()).isEqualTo("acme");
+        assertThat(new DefaultProject(Map.of("GOOGLE_CLOUD_PROJECT", "acme")).require())
+                .isEqualTo("acme");
         Path key = Files.writeString(
                 home.resolve("key.json"), "{\"type\": \"service_account\", \"project_id\": \"of-key\"}");
         assertThat(new DefaultProject(Map.of("GOOGLE_APPLICATION_CREDENTIALS", key.toString())).require())

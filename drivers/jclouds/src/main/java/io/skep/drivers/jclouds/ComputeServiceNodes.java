@@ -26,7 +26,8 @@ import org.jclouds.openstack.nova.v2_0.domain.regionscoped.RegionAndId;
 import org.jclouds.openstack.nova.v2_0.features.ServerApi;
 
 /** Implements {@link NodeService} with jclouds' provider-independent {@link ComputeService}. */
-record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, UserDataOption userDataOption) implements NodeService {
+record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, UserDataOption userDataOption)
+        implements NodeService {
 
     /** Creates a client for a cloud with the credentials in the environment. No request is sent yet. */
     static NodeService open(JcloudsProvider provider, Optional<String> endpoint, Map<String, String> environment) {
@@ -54,7 +55,8 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
             // case.
             if (nodes.isEmpty() && service.listHardwareProfiles().isEmpty()) {
                 throw new RemoteException(
-                        "Provider " + provider.id() + " returned no machines and no hardware profiles. Check that the endpoint is correct.",
+                        "Provider " + provider.id()
+                                + " returned no machines and no hardware profiles. Check that the endpoint is correct.",
                         false);
             }
             return nodes;

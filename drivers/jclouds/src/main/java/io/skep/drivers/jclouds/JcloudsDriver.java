@@ -41,7 +41,9 @@ public final class JcloudsDriver implements Driver {
         this(environment, (provider, endpoint) -> ComputeServiceNodes.open(provider, endpoint, environment));
     }
 
-    JcloudsDriver(Map<String, String> environment, BiFunction<JcloudsProvider, Optional<String>, NodeService> nodeServiceFactory) {
+    JcloudsDriver(
+            Map<String, String> environment,
+            BiFunction<JcloudsProvider, Optional<String>, NodeService> nodeServiceFactory) {
         this.environment = environment;
         this.nodeServiceFactory = nodeServiceFactory;
     }
@@ -104,6 +106,7 @@ public final class JcloudsDriver implements Driver {
 
     private JcloudsHosts hosts(CloudKey cloud) {
         return hostsByCloud.computeIfAbsent(
-                cloud, key -> new JcloudsHosts(nodeServiceFactory.apply(key.provider(), key.endpoint()), key.keyName()));
+                cloud,
+                key -> new JcloudsHosts(nodeServiceFactory.apply(key.provider(), key.endpoint()), key.keyName()));
     }
 }

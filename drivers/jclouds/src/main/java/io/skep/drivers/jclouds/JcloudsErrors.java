@@ -26,7 +26,8 @@ final class JcloudsErrors {
     static RemoteException translate(JcloudsProvider provider, String action, Exception thrown) {
         Throwable cause = thrown instanceof RunNodesException runNodesFailure
                 ? Stream.<Throwable>concat(
-                                runNodesFailure.getExecutionErrors().values().stream(), runNodesFailure.getNodeErrors().values().stream())
+                                runNodesFailure.getExecutionErrors().values().stream(),
+                                runNodesFailure.getNodeErrors().values().stream())
                         .findFirst()
                         .orElse(thrown)
                 : thrown;
@@ -45,7 +46,8 @@ final class JcloudsErrors {
         if (ioFailure != null || httpFailure != null) {
             return new RemoteException(prefix + ": it did not respond", true);
         }
-        return new RemoteException(prefix + ": jclouds threw " + cause.getClass().getSimpleName(), false);
+        return new RemoteException(
+                prefix + ": jclouds threw " + cause.getClass().getSimpleName(), false);
     }
 
     private static String abbreviate(String body) {

@@ -63,11 +63,16 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
         }
         CloudNode node = existing.getFirst();
         if (!loginKey(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + loginKey(site).file() + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from "
+                    + loginKey(site).file()
+                    + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with"
+                    + " `skep apply -replace='" + tag.address() + "'`.");
         }
         if (node.state() == CloudNode.State.FAILED) {
             throw new RemoteException(
-                    "Machine " + node.id() + " of host " + tag.name() + " has failed. Inspect it in the cloud's console, or replace it with `skep apply -replace='" + tag.address() + "'`.",
+                    "Machine " + node.id() + " of host " + tag.name()
+                            + " has failed. Inspect it in the cloud's console, or replace it with `skep apply -replace='"
+                            + tag.address() + "'`.",
                     false);
         }
         if (node.state() == CloudNode.State.STOPPED) {
@@ -106,8 +111,8 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
         settings.storableSettings().forEach((name, text) -> metadata.put(JcloudsMetadata.SETTING_PREFIX + name, text));
         metadata.putAll(JcloudsMetadata.of(tag));
         metadata.put(JcloudsMetadata.HOST_KEY, hostKey.publicLine());
-        CloudInit cloudInit =
-                new CloudInit(tag.name(), settings.user(), hostKey, loginKey(site).ensure());
+        CloudInit cloudInit = new CloudInit(
+                tag.name(), settings.user(), hostKey, loginKey(site).ensure());
         String userData = settings.text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
         try {
             nodes.create(JcloudsMetadata.machineName(tag), metadata, userData, settings);
@@ -124,7 +129,8 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
         List<CloudNode> existing = findMachines(tag);
         if (existing.isEmpty() || existing.getFirst().state() != CloudNode.State.RUNNING) {
             throw new RemoteException(
-                    "The machine of host " + tag.name() + " is not running yet. Run `skep apply` again to continue waiting.",
+                    "The machine of host " + tag.name()
+                            + " is not running yet. Run `skep apply` again to continue waiting.",
                     true);
         }
         return existing.getFirst();
@@ -137,11 +143,15 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
      */
     private List<CloudNode> findMachines(HostTag tag) throws RemoteException, InterruptedException {
         List<CloudNode> allNodes = nodes.list();
-        List<CloudNode> matching = allNodes.stream().filter(node -> JcloudsMetadata.matches(node, tag)).toList();
+        List<CloudNode> matching = allNodes.stream()
+                .filter(node -> JcloudsMetadata.matches(node, tag))
+                .toList();
         String name = JcloudsMetadata.machineName(tag);
         for (CloudNode node : allNodes) {
             if (node.name().equals(name) && !JcloudsMetadata.matches(node, tag)) {
-                throw new ForeignHost("Machine " + name + " (" + node.id() + ") already exists, and " + JcloudsMetadata.describeOwner(node) + ". Delete it in the cloud's console, or rename this host.");
+                throw new ForeignHost("Machine " + name + " (" + node.id() + ") already exists, and "
+                        + JcloudsMetadata.describeOwner(node)
+                        + ". Delete it in the cloud's console, or rename this host.");
             }
         }
         return matching;
@@ -151,15 +161,18 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
         Optional<String> sshAddress = node.publicAddress().or(node::privateAddress);
         Entries settings = storedSettings(node);
         String user = Values.textOf(settings, "user").orElseGet(() -> new JcloudsSettings(Entries.NONE).user());
-        Optional<Endpoint> endpoint = sshAddress.filter(address -> node.state() == CloudNode.State.RUNNING)
+        Optional<Endpoint> endpoint = sshAddress
+                .filter(address -> node.state() == CloudNode.State.RUNNING)
                 .map(address -> new Endpoint(
                         address,
                         22,
                         user,
                         Optional.of(loginKey(site).file().toAbsolutePath()),
                         new HostTrust.PublicKey(node.metadataValue(JcloudsMetadata.HOST_KEY))));
-        Optional<String> privateAddress = node.publicAddress().isPresent() && endpoint.isPresent() ? node.privateAddress() : Optional.empty();
-        return new Found(node.id(), endpoint.isPresent() && loginKey(site).exists(), endpoint, privateAddress, settings);
+        Optional<String> privateAddress =
+                node.publicAddress().isPresent() && endpoint.isPresent() ? node.privateAddress() : Optional.empty();
+        return new Found(
+                node.id(), endpoint.isPresent() && loginKey(site).exists(), endpoint, privateAddress, settings);
     }
 
     private static Entries storedSettings(CloudNode node) {

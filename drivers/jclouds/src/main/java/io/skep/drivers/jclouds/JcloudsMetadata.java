@@ -39,17 +39,21 @@ final class JcloudsMetadata {
 
     static boolean matches(CloudNode node, HostTag tag) {
         return belongsTo(node, tag.owner())
-                && node.metadataValue(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
+                && node.metadataValue(Ownership.ADDRESS_LABEL)
+                        .equals(tag.address().toString());
     }
 
     /** Reads the host tag from a machine's metadata. Returns empty if the machine is not tagged as a host. */
     static Optional<HostTag> readTag(CloudNode node) {
-        if (node.metadataValue(Ownership.LINEAGE_LABEL).isEmpty() || node.metadataValue(HOST).isEmpty()) {
+        if (node.metadataValue(Ownership.LINEAGE_LABEL).isEmpty()
+                || node.metadataValue(HOST).isEmpty()) {
             return Optional.empty();
         }
         try {
-            Ownership owner = new Ownership(node.metadataValue(Ownership.TOPOLOGY_LABEL), node.metadataValue(Ownership.LINEAGE_LABEL));
-            return Optional.of(new HostTag(owner, Address.parse(node.metadataValue(Ownership.ADDRESS_LABEL)), node.metadataValue(HOST)));
+            Ownership owner = new Ownership(
+                    node.metadataValue(Ownership.TOPOLOGY_LABEL), node.metadataValue(Ownership.LINEAGE_LABEL));
+            return Optional.of(new HostTag(
+                    owner, Address.parse(node.metadataValue(Ownership.ADDRESS_LABEL)), node.metadataValue(HOST)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -60,6 +64,7 @@ final class JcloudsMetadata {
         return node.metadataValue(Ownership.TOPOLOGY_LABEL).isEmpty()
                 ? "skep did not create it"
                 : "it belongs to " + node.metadataValue(Ownership.ADDRESS_LABEL) + " of topology \""
-                        + node.metadataValue(Ownership.TOPOLOGY_LABEL) + "\" with lineage " + node.metadataValue(Ownership.LINEAGE_LABEL);
+                        + node.metadataValue(Ownership.TOPOLOGY_LABEL) + "\" with lineage "
+                        + node.metadataValue(Ownership.LINEAGE_LABEL);
     }
 }

@@ -58,7 +58,8 @@ enum JcloudsProvider {
         return Arrays.stream(values())
                 .filter(provider -> provider.id.equals(id))
                 .findFirst()
-                .orElseThrow(() -> new UserError("The jclouds driver does not support provider \"" + id + "\". The supported providers are " + String.join(", ", ids()) + "."));
+                .orElseThrow(() -> new UserError("The jclouds driver does not support provider \"" + id
+                        + "\". The supported providers are " + String.join(", ", ids()) + "."));
     }
 
     /** Returns whether the environment sets every variable that this provider's credentials require. */
@@ -86,10 +87,13 @@ enum JcloudsProvider {
 
     Properties properties(Map<String, String> environment) {
         Properties overrides = new Properties();
-        propertyVariables().forEach((property, variable) -> overrides.setProperty(property, requireVariable(environment, variable)));
+        propertyVariables()
+                .forEach((property, variable) ->
+                        overrides.setProperty(property, requireVariable(environment, variable)));
         if (this == OPENSTACK) {
             overrides.setProperty("jclouds.keystone.version", "3");
-            overrides.setProperty("jclouds.keystone.scope", "project:" + requireVariable(environment, "OS_PROJECT_NAME"));
+            overrides.setProperty(
+                    "jclouds.keystone.scope", "project:" + requireVariable(environment, "OS_PROJECT_NAME"));
         }
         return overrides;
     }
@@ -100,7 +104,8 @@ enum JcloudsProvider {
             return "Default";
         }
         if (value.isBlank()) {
-            throw new UserError("Environment variable " + variable + " is not set. Provider " + id + " of the jclouds driver requires it. Run `export " + variable + "=...`.");
+            throw new UserError("Environment variable " + variable + " is not set. Provider " + id
+                    + " of the jclouds driver requires it. Run `export " + variable + "=...`.");
         }
         return value;
     }

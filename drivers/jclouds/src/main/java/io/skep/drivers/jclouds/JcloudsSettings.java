@@ -45,7 +45,11 @@ record JcloudsSettings(Entries values) {
                     .replacing(),
             optional("networks", TEXT_SET, "IDs of the networks to attach. Default: chosen by the cloud."),
             optional("security_groups", TEXT_SET, "Existing security groups that allow SSH. This driver creates none."),
-            defaulted("user", new Type.Text(), Values.text(DEFAULT_USER), "The SSH user; created if the image lacks it.")
+            defaulted(
+                            "user",
+                            new Type.Text(),
+                            Values.text(DEFAULT_USER),
+                            "The SSH user; created if the image lacks it.")
                     .replacing(),
             optional(
                     "user_data",
@@ -104,6 +108,8 @@ record JcloudsSettings(Entries values) {
     static List<String> validate(Entries settings) {
         boolean conflicting = !(settings.get("hardware") instanceof Value.Nothing)
                 && !(settings.get("cpus") instanceof Value.Nothing && settings.get("memory") instanceof Value.Nothing);
-        return conflicting ? List.of("hardware already determines cpus and memory. Set either hardware, or cpus and memory.") : List.of();
+        return conflicting
+                ? List.of("hardware already determines cpus and memory. Set either hardware, or cpus and memory.")
+                : List.of();
     }
 }

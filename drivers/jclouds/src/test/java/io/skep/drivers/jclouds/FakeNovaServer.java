@@ -110,7 +110,8 @@ final class FakeNovaServer implements AutoCloseable {
         try (exchange) {
             String requestLine = exchange.getRequestMethod() + " "
                     + exchange.getRequestURI().getPath().replace("/v2.1", "");
-            Reply reply = handle(requestLine, JSON.readTree(exchange.getRequestBody().readAllBytes()));
+            Reply reply =
+                    handle(requestLine, JSON.readTree(exchange.getRequestBody().readAllBytes()));
             if (reply.status() != 0) {
                 byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().add("X-Subject-Token", "token");

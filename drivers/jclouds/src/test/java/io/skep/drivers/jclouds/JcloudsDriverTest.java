@@ -81,12 +81,13 @@ class JcloudsDriverTest extends DriverContract {
             new JcloudsHosts(cloud.nodes(), "openstack-nova", keyLock).destroy(site, sites().tag("alpha"));
             return "gone";
         });
-        NodeService slowNodes = new ComputeServiceNodes(JcloudsProvider.OPENSTACK, cloud.service, (options, userData) -> {
-            Thread.ofPlatform().start(destroyTask);
-            while (!destroyTask.isDone() && !keyLock.hasQueuedThreads()) {
-                Thread.onSpinWait();
-            }
-        });
+        NodeService slowNodes =
+                new ComputeServiceNodes(JcloudsProvider.OPENSTACK, cloud.service, (options, userData) -> {
+                    Thread.ofPlatform().start(destroyTask);
+                    while (!destroyTask.isDone() && !keyLock.hasQueuedThreads()) {
+                        Thread.onSpinWait();
+                    }
+                });
 
         new JcloudsHosts(slowNodes, "openstack-nova", keyLock).create(site, sites().tag("beta"));
 
@@ -124,7 +125,9 @@ class JcloudsDriverTest extends DriverContract {
                 "OS_AUTH_URL", "a",
                 "OS_PROJECT_NAME", "n");
         Driver driver = new JcloudsDriver(
-                environment, (provider, endpoint) -> provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new UnreachableNodeService());
+                environment,
+                (provider, endpoint) ->
+                        provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new UnreachableNodeService());
         Site site = sites().site(settings());
         List<String> warnings = new ArrayList<>();
         Site listingSite = new Site(site.owner(), site.folder(), site.ownFolder(), Entries.NONE, warnings::add);

@@ -50,7 +50,8 @@ class JcloudsProviderTest {
     @EnumSource
     void every_provider_opens_and_accepts_user_data(JcloudsProvider provider) {
         assertThat(provider.hasCredentials(environment())).isTrue();
-        ComputeServiceNodes nodes = (ComputeServiceNodes) ComputeServiceNodes.open(provider, Optional.empty(), environment());
+        ComputeServiceNodes nodes =
+                (ComputeServiceNodes) ComputeServiceNodes.open(provider, Optional.empty(), environment());
         TemplateOptions options = nodes.service().templateOptions();
         nodes.userDataOption().setUserData(options, "#cloud-config");
         assertThat(options).isNotEqualTo(nodes.service().templateOptions());

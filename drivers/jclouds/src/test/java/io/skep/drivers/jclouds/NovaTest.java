@@ -24,7 +24,8 @@ import tools.jackson.databind.JsonNode;
 /** Runs the driver contract through jclouds' full OpenStack implementation, against a mock HTTP server. */
 class NovaTest extends DriverContract {
     private final FakeNovaServer nova = new FakeNovaServer();
-    private final NodeService nodes = ComputeServiceNodes.open(JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment());
+    private final NodeService nodes =
+            ComputeServiceNodes.open(JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment());
 
     NovaTest() throws IOException {}
 

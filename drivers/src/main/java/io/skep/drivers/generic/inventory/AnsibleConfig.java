@@ -41,8 +41,8 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
         nearby.stream()
                 .map(directory -> directory.resolve(FILE_NAME))
                 .filter(other -> Files.isRegularFile(other) && !found.equals(Optional.of(other)))
-                .forEach(other -> inventory.addNote(
-                        files.displayName(other) + " is not read. To use it, set ANSIBLE_CONFIG=" + files.displayName(other) + "."));
+                .forEach(other -> inventory.addNote(files.displayName(other)
+                        + " is not read. To use it, set ANSIBLE_CONFIG=" + files.displayName(other) + "."));
         return found.map(file -> read(files, file, environment));
     }
 
@@ -67,8 +67,8 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     /** Returns the paths in the {@code inventory} setting. */
     List<Path> inventories() {
         Setting list = get("defaults.inventory")
-                .orElseThrow(
-                        () -> new UserError(files.displayName(file) + " names no inventory. Pass the inventory to -ansible."));
+                .orElseThrow(() -> new UserError(
+                        files.displayName(file) + " names no inventory. Pass the inventory to -ansible."));
         return Stream.of(list.value().split(",", -1))
                 .map(String::strip)
                 .filter(path -> !path.isEmpty())
@@ -81,7 +81,8 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     void addDefaults(Inventory inventory) {
         get("defaults.remote_user").ifPresent(user -> inventory.setDefault("ansible_user", user));
         get("defaults.remote_port").ifPresent(port -> inventory.setDefault("ansible_port", port));
-        get("defaults.private_key_file").ifPresent(key -> inventory.setDefault("ansible_private_key_file", resolvePath(key)));
+        get("defaults.private_key_file")
+                .ifPresent(key -> inventory.setDefault("ansible_private_key_file", resolvePath(key)));
         for (String name : List.of("ssh_args", "ssh_common_args", "ssh_extra_args")) {
             get("ssh_connection." + name).ifPresent(arguments -> inventory.setDefault("ansible_" + name, arguments));
         }
@@ -92,7 +93,8 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     private Setting resolvePath(Setting setting) {
         return setting.value().startsWith("~")
                 ? setting
-                : new Setting(files.displayName(file.resolveSibling(setting.value()).normalize()), setting.location());
+                : new Setting(
+                        files.displayName(file.resolveSibling(setting.value()).normalize()), setting.location());
     }
 
     private Optional<Setting> get(String key) {

@@ -70,8 +70,8 @@ public final class AnsibleInventoryReader {
         boolean onlyIni = sources.stream().allMatch(AnsibleInventoryReader::isIni);
         for (Path file : sources) {
             if (isIni(file) && !onlyIni) {
-                inventory.addNote(
-                        files.displayName(file) + " is not read: in a directory, Ansible ignores *.ini files by default.");
+                inventory.addNote(files.displayName(file)
+                        + " is not read: in a directory, Ansible ignores *.ini files by default.");
                 continue;
             }
             String text = files.readText(file);
@@ -99,7 +99,8 @@ public final class AnsibleInventoryReader {
     }
 
     private String conversionHint(Path file) {
-        return files.displayName(file) + " is not read: it is a dynamic, encrypted or TOML inventory. To convert it, run:"
+        return files.displayName(file)
+                + " is not read: it is a dynamic, encrypted or TOML inventory. To convert it, run:"
                 + " ansible-inventory -i " + files.displayName(file) + " --list --yaml > hosts.yml";
     }
 

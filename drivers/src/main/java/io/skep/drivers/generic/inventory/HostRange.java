@@ -26,8 +26,8 @@ final class HostRange {
         Matcher matcher = RANGE.matcher(pattern);
         if (!matcher.find()) {
             if (pattern.indexOf('[') >= 0) {
-                throw new UserError(
-                        location + ": \"" + pattern + "\" has an invalid range. Expected a range such as [1:3] or [a:c].");
+                throw new UserError(location + ": \"" + pattern
+                        + "\" has an invalid range. Expected a range such as [1:3] or [a:c].");
             }
             return List.of(pattern);
         }
@@ -53,7 +53,8 @@ final class HostRange {
         String to = range.group(2);
         int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
         boolean isNumeric = Character.isDigit(from.charAt(0));
-        boolean isValid = isNumeric == Character.isDigit(to.charAt(0)) && step > 0 && from.length() < 9 && to.length() < 9;
+        boolean isValid =
+                isNumeric == Character.isDigit(to.charAt(0)) && step > 0 && from.length() < 9 && to.length() < 9;
         int first = isNumeric && isValid ? Integer.parseInt(from) : from.charAt(0);
         int last = isNumeric && isValid ? Integer.parseInt(to) : to.charAt(0);
         if (!isValid || first > last || (last - first) / step > MAX_HOSTS) {

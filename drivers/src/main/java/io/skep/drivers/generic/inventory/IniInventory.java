@@ -49,7 +49,8 @@ record IniInventory(String name, String text) {
                 case "hosts" -> parseHost(inventory, group, line, location);
                 case "vars" -> parseVariable(inventory, group, line, location);
                 case "children" -> inventory.addChild(group, withoutComment(line));
-                default -> throw new UserError(location + ": unknown section type in [" + group + ":" + sectionType + "].");
+                default ->
+                    throw new UserError(location + ": unknown section type in [" + group + ":" + sectionType + "].");
             }
         }
     }
@@ -60,7 +61,8 @@ record IniInventory(String name, String text) {
         for (String token : tokens.subList(1, tokens.size())) {
             int equals = token.indexOf('=');
             if (equals <= 0) {
-                throw new UserError(location + ": \"" + token + "\" is not a variable assignment. Expected name=value.");
+                throw new UserError(
+                        location + ": \"" + token + "\" is not a variable assignment. Expected name=value.");
             }
             variables.put(
                     token.substring(0, equals),
@@ -76,7 +78,8 @@ record IniInventory(String name, String text) {
         }
         Matcher quoted = QUOTED.matcher(matcher.group(2));
         String value = quoted.matches() ? quoted.group(1) : withoutComment(matcher.group(2));
-        inventory.setGroupVariable(group, matcher.group(1), new Inventory.Setting(Inventory.Setting.unquote(value), location));
+        inventory.setGroupVariable(
+                group, matcher.group(1), new Inventory.Setting(Inventory.Setting.unquote(value), location));
     }
 
     /** Splits as Python's shlex does: quotes anywhere in a word, backslash escapes, and a comment from any unquoted #. */
@@ -90,7 +93,9 @@ record IniInventory(String name, String text) {
             char next = index + 1 < line.length() ? line.charAt(index + 1) : 0;
             if (quote == 0 && current == '#') {
                 break;
-            } else if (current == '\\' && next != 0 && (quote == 0 || (quote == '"' && (next == '"' || next == '\\')))) {
+            } else if (current == '\\'
+                    && next != 0
+                    && (quote == 0 || (quote == '"' && (next == '"' || next == '\\')))) {
                 token.append(next);
                 inToken = true;
                 index++;

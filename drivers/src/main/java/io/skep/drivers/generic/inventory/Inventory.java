@@ -192,7 +192,8 @@ public final class Inventory {
         List<String> explicitGroups = host.parents.stream()
                 .filter(name -> !name.equals(ALL) && !name.equals(UNGROUPED))
                 .toList();
-        (explicitGroups.isEmpty() ? List.of(UNGROUPED) : explicitGroups).forEach(name -> depth(name, depths, new ArrayList<>()));
+        (explicitGroups.isEmpty() ? List.of(UNGROUPED) : explicitGroups)
+                .forEach(name -> depth(name, depths, new ArrayList<>()));
         return depths.entrySet().stream()
                 .sorted(Comparator.<Map.Entry<String, Integer>>comparingInt(Map.Entry::getValue)
                         .thenComparingInt(entry -> priority(entry.getKey()))
@@ -213,7 +214,8 @@ public final class Inventory {
             return cached;
         }
         if (descendants.contains(name)) {
-            throw new UserError("The inventory groups " + String.join(", ", descendants) + " contain each other in a cycle.");
+            throw new UserError(
+                    "The inventory groups " + String.join(", ", descendants) + " contain each other in a cycle.");
         }
         if (descendants.size() > YamlValue.MAX_DEPTH) {
             throw YamlValue.nestingTooDeepError("The group " + name);

@@ -25,7 +25,13 @@ public record InventoryHost(
     /** Parses an address such as {@code ssh://ann@192.0.2.1:2222}. */
     public static InventoryHost parse(String text, Optional<String> key) {
         SshDestination destination = SshDestination.parse(text.replaceFirst("/$", ""), "The address");
-        return new InventoryHost(destination.host(), destination.host(), destination.user(), key, destination.port().orElse(DEFAULT_PORT), Optional.empty());
+        return new InventoryHost(
+                destination.host(),
+                destination.host(),
+                destination.user(),
+                key,
+                destination.port().orElse(DEFAULT_PORT),
+                Optional.empty());
     }
 
     public boolean hasDefaultPort() {

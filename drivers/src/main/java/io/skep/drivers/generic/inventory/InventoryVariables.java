@@ -64,9 +64,12 @@ record InventoryVariables(Map<String, Inventory.Setting> variables) {
         List<String> notes = new ArrayList<>();
         variables.forEach((name, setting) -> {
             if (SECRET_VARIABLES.contains(name)) {
-                notes.add(setting.location() + ": " + name + " is a secret and is ignored. Set password or sudo_password =" + " var.NAME in the driver block, using a sensitive variable.");
+                notes.add(setting.location() + ": " + name
+                        + " is a secret and is ignored. Set password or sudo_password ="
+                        + " var.NAME in the driver block, using a sensitive variable.");
             } else if (name.matches("ansible_ssh_(common_|extra_)?args")) {
-                notes.add(setting.location() + ": the ssh options in " + name + " are ignored. For a bastion, add a jump block or ssh_config to the driver block.");
+                notes.add(setting.location() + ": the ssh options in " + name
+                        + " are ignored. For a bastion, add a jump block or ssh_config to the driver block.");
             } else if (setting.opaque() && isSupported(name)) {
                 notes.add(setting.location() + ": " + name + " is encrypted or not plain text and is ignored.");
             } else if (isTemplate(setting)) {

@@ -28,7 +28,8 @@ public record VagrantInventory(String name, String text, LocalUser localUser) {
                     Optional.of(config.user()),
                     config.identityFiles().stream().findFirst(),
                     config.port(),
-                    Optional.of(hasKnownHostsFile ? config.knownHosts().getFirst().toString() : KNOWN_HOSTS)));
+                    Optional.of(
+                            hasKnownHostsFile ? config.knownHosts().getFirst().toString() : KNOWN_HOSTS)));
         }
         return machines;
     }

@@ -40,10 +40,12 @@ final class YamlInventory {
         definition.entries().forEach((key, value) -> {
             switch (key) {
                 case "hosts" -> readHosts(group, value);
-                case "vars" -> value.settings().forEach((name, setting) -> inventory.setGroupVariable(group, name, setting));
+                case "vars" ->
+                    value.settings().forEach((name, setting) -> inventory.setGroupVariable(group, name, setting));
                 case "children" -> readChildren(group, value, depth);
                 default ->
-                    inventory.addNote(value.location() + ": \"" + key + "\" is not a valid key in a group and is ignored.");
+                    inventory.addNote(
+                            value.location() + ": \"" + key + "\" is not a valid key in a group and is ignored.");
             }
         });
     }

@@ -38,8 +38,8 @@ record YamlValue(String file, int line, Node node) {
         } catch (YamlInput.NestingTooDeepException e) {
             throw nestingTooDeepError(file + ":" + e.line());
         } catch (MarkedYamlEngineException e) {
-            throw new UserError(file + ":" + YamlInput.line(e.getProblemMark()) + ": invalid YAML: "
-                    + e.getProblem() + ".");
+            throw new UserError(
+                    file + ":" + YamlInput.line(e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + ".");
         } catch (YamlEngineException e) {
             throw new UserError(file + ": invalid YAML: " + e.getMessage(), e);
         }

@@ -33,8 +33,6 @@ record HostPatterns(List<String> patterns) {
                             case '?' -> ".";
                             default -> Pattern.quote(Character.toString(codePoint));
                         }));
-        return Pattern.compile(regex.toString(), Pattern.DOTALL)
-                .matcher(text)
-                .matches();
+        return Pattern.compile(regex.toString(), Pattern.DOTALL).matcher(text).matches();
     }
 }

@@ -28,8 +28,8 @@ public record LocalUser(Path home, String name, Map<String, String> environment)
         if (text.equals("~") || text.startsWith("~/")) {
             return home + text.substring(1);
         } else if (text.startsWith("~")) {
-            throw new UserError(
-                    location + ": skep cannot expand another user's home directory in " + text + ". Use an absolute path");
+            throw new UserError(location + ": skep cannot expand another user's home directory in " + text
+                    + ". Use an absolute path");
         }
         return text;
     }

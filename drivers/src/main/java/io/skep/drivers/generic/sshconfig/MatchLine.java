@@ -69,7 +69,8 @@ record MatchLine(List<Criterion> criteria) {
         return result;
     }
 
-    private static Optional<Boolean> evaluateCriterion(Criterion criterion, Map<String, String> subjects, boolean finalPass) {
+    private static Optional<Boolean> evaluateCriterion(
+            Criterion criterion, Map<String, String> subjects, boolean finalPass) {
         if (WITHOUT_ARGUMENT.contains(criterion.name())) {
             return Optional.of(finalPass || criterion.name().equals("all"));
         }

@@ -35,7 +35,8 @@ final class ProxyCommand {
             } else if (arg.equals("-p")) {
                 port = Optional.of(SshHostConfig.port(nextArg(args, line), line.location()));
             } else if (!arg.startsWith("-") && jump.isEmpty()) {
-                jump = Optional.of(SshDestination.parse(TokenExpansion.expandTokens(arg, tokens, line.location()), line.location()));
+                jump = Optional.of(SshDestination.parse(
+                        TokenExpansion.expandTokens(arg, tokens, line.location()), line.location()));
             } else if (!arg.matches("-[qaxAT]+")) {
                 throw unsupported(line);
             }
@@ -54,6 +55,7 @@ final class ProxyCommand {
     }
 
     private static UserError unsupported(SshConfigLine line) {
-        return new UserError(line.location() + ": skep does not run a ProxyCommand other than `ssh -W %h:%p HOST`. Use" + " ProxyJump, or add a jump block to the driver block");
+        return new UserError(line.location() + ": skep does not run a ProxyCommand other than `ssh -W %h:%p HOST`. Use"
+                + " ProxyJump, or add a jump block to the driver block");
     }
 }

@@ -49,7 +49,9 @@ final class SshConfigReader {
         this.destination = destination;
         this.localUser = localUser;
         destination.user().ifPresent(user -> addLine(new SshConfigLine(destination.host(), "user", List.of(user))));
-        destination.port().ifPresent(port -> addLine(new SshConfigLine(destination.host(), "port", List.of(port.toString()))));
+        destination
+                .port()
+                .ifPresent(port -> addLine(new SshConfigLine(destination.host(), "port", List.of(port.toString()))));
     }
 
     /**
@@ -64,7 +66,8 @@ final class SshConfigReader {
      * Returns the lines of an in-memory configuration that apply to a host. {@code name} identifies it in error
      * messages.
      */
-    static Map<String, List<SshConfigLine>> readForHost(String name, String text, SshDestination destination, LocalUser localUser) {
+    static Map<String, List<SshConfigLine>> readForHost(
+            String name, String text, SshDestination destination, LocalUser localUser) {
         SshConfigReader reader = new SshConfigReader(destination, localUser);
         reader.read(name, text, 0, Optional.empty());
         if (reader.canonicalizes() || reader.finalPassRequested) {
@@ -86,7 +89,8 @@ final class SshConfigReader {
         Optional<SshConfigLine> unknownMatch = enclosingUnknownMatch;
         for (SshConfigLine line : SshConfigLine.parseAll(name, text)) {
             if (line.keyword().equals("host")) {
-                applies = new HostPatterns(line.args()).matchesHost(finalPass ? currentConfig().hostName() : destination.host());
+                applies = new HostPatterns(line.args())
+                        .matchesHost(finalPass ? currentConfig().hostName() : destination.host());
                 unknownMatch = enclosingUnknownMatch;
             } else if (line.keyword().equals("match")) {
                 MatchLine.Result result = match(MatchLine.parse(line));
@@ -115,7 +119,8 @@ final class SshConfigReader {
         boolean fullyQualified = name.matches("[\\d.]+|.*:.*")
                 || name.chars().filter(c -> c == '.').count() > maxDots;
         if (linesByKeyword.containsKey("canonicaldomains") && !fullyQualified) {
-            throw new UserError(lines.getFirst().location() + ": skep does not search CanonicalDomains for " + name + ". Set address to the fully qualified name, or add a HostName for it");
+            throw new UserError(lines.getFirst().location() + ": skep does not search CanonicalDomains for " + name
+                    + ". Set address to the fully qualified name, or add a HostName for it");
         }
         return true;
     }
@@ -132,7 +137,10 @@ final class SshConfigReader {
                 "originalhost", destination.host(),
                 "user", config.user(),
                 "localuser", localUser.name(),
-                "tagged", linesByKeyword.containsKey("tag") ? linesByKeyword.get("tag").getFirst().firstArg() : "");
+                "tagged",
+                        linesByKeyword.containsKey("tag")
+                                ? linesByKeyword.get("tag").getFirst().firstArg()
+                                : "");
         return line.evaluate(subjects, finalPass);
     }
 
@@ -142,8 +150,12 @@ final class SshConfigReader {
      */
     private void rejectIfEffective(SshConfigLine line, SshConfigLine match) {
         String key = storageKey(line);
-        if (RELEVANT_KEYWORDS.contains(key) && (CUMULATIVE_KEYWORDS.contains(key) || !linesByKeyword.containsKey(key))) {
-            throw new UserError(match.location() + ": skep does not evaluate Match " + String.join(" ", match.args()) + ", which decides whether " + line.keyword() + " (" + line.location() + ") applies to " + destination.host() + ". Exclude the host, as in Match !originalhost " + destination.host() + " ..., and move its settings to a Host block");
+        if (RELEVANT_KEYWORDS.contains(key)
+                && (CUMULATIVE_KEYWORDS.contains(key) || !linesByKeyword.containsKey(key))) {
+            throw new UserError(match.location() + ": skep does not evaluate Match " + String.join(" ", match.args())
+                    + ", which decides whether " + line.keyword() + " (" + line.location() + ") applies to "
+                    + destination.host() + ". Exclude the host, as in Match !originalhost " + destination.host()
+                    + " ..., and move its settings to a Host block");
         }
     }
 
@@ -154,7 +166,8 @@ final class SshConfigReader {
                 : localUser.home().resolve(".ssh").resolve(path);
         for (Path file : IncludedFiles.expand(absolutePath.normalize())) {
             if (depth > MAX_INCLUDE_DEPTH) {
-                throw new UserError("Include is nested more than " + MAX_INCLUDE_DEPTH + " levels deep at " + file + ". Check whether the file includes itself");
+                throw new UserError("Include is nested more than " + MAX_INCLUDE_DEPTH + " levels deep at " + file
+                        + ". Check whether the file includes itself");
             }
             read(file.toString(), readFile(file), depth, enclosingUnknownMatch);
         }
@@ -173,7 +186,8 @@ final class SshConfigReader {
         if (UNSUPPORTED_KEYWORDS.contains(keyword)
                 && !linesByKeyword.containsKey(keyword)
                 && !List.of("no", "none").contains(line.firstArg())) {
-            throw new UserError(line.location() + ": skep does not support " + keyword + ". Remove ssh_config and put the connection" + " settings in the driver block");
+            throw new UserError(line.location() + ": skep does not support " + keyword
+                    + ". Remove ssh_config and put the connection" + " settings in the driver block");
         }
         List<SshConfigLine> lines = linesByKeyword.computeIfAbsent(storageKey(line), _ -> new ArrayList<>());
         if (lines.isEmpty() || CUMULATIVE_KEYWORDS.contains(keyword)) {

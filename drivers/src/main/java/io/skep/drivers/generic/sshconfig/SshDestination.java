@@ -31,7 +31,8 @@ public record SshDestination(String host, Optional<String> user, Optional<Intege
         }
         Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
-            throw new UserError(location + ": \"" + text + "\" is not a valid destination. Expected [user@]host[:port]");
+            throw new UserError(
+                    location + ": \"" + text + "\" is not a valid destination. Expected [user@]host[:port]");
         }
         return new SshDestination(
                 matcher.group(2) == null ? matcher.group(3) : matcher.group(2),

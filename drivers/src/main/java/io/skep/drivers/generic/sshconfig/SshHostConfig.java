@@ -35,13 +35,17 @@ public final class SshHostConfig {
 
     /** Reads a file and its includes for a destination whose user or port takes precedence over the file. */
     public static SshHostConfig of(Path file, SshDestination destination, LocalUser localUser) {
-        return new SshHostConfig(destination.host(), localUser, SshConfigReader.readForHost(file, destination, localUser));
+        return new SshHostConfig(
+                destination.host(), localUser, SshConfigReader.readForHost(file, destination, localUser));
     }
 
     /** Parses an in-memory configuration for a host. {@code name} identifies it in error messages. */
     public static SshHostConfig of(String name, String text, String host, LocalUser localUser) {
         return new SshHostConfig(
-                host, localUser, SshConfigReader.readForHost(name, text, new SshDestination(host, Optional.empty(), Optional.empty()), localUser));
+                host,
+                localUser,
+                SshConfigReader.readForHost(
+                        name, text, new SshDestination(host, Optional.empty(), Optional.empty()), localUser));
     }
 
     /** Returns the names in the {@code Host} lines of a configuration, in order and without patterns. */
@@ -69,7 +73,9 @@ public final class SshHostConfig {
 
     /** Returns the port, which defaults to 22. */
     public int port() {
-        return firstLine("port").map(line -> port(line.firstArg(), line.location())).orElse(DEFAULT_PORT);
+        return firstLine("port")
+                .map(line -> port(line.firstArg(), line.location()))
+                .orElse(DEFAULT_PORT);
     }
 
     /** Returns the {@code IdentityFile} values in order and unexpanded, omitting {@code none}. */
@@ -95,7 +101,8 @@ public final class SshHostConfig {
     /** Returns the agent's socket, or empty if the host uses the environment's agent or no agent. */
     public Optional<Path> agent() {
         return firstLine("identityagent")
-                .filter(line -> !line.firstArg().equals("none") && !line.firstArg().equals("SSH_AUTH_SOCK"))
+                .filter(line ->
+                        !line.firstArg().equals("none") && !line.firstArg().equals("SSH_AUTH_SOCK"))
                 .map(line -> {
                     String arg = line.firstArg();
                     boolean isBareVariable = arg.startsWith("$") && !arg.startsWith("${");
@@ -117,7 +124,8 @@ public final class SshHostConfig {
 
     /** Returns the jump hosts in order, or an empty list for a direct connection. */
     public List<SshDestination> jumps() {
-        Optional<SshConfigLine> line = firstLine("proxy").filter(each -> !each.args().equals(List.of("none")));
+        Optional<SshConfigLine> line =
+                firstLine("proxy").filter(each -> !each.args().equals(List.of("none")));
         if (line.isEmpty()) {
             return List.of();
         } else if (line.get().keyword().equals("proxycommand")) {
@@ -147,7 +155,8 @@ public final class SshHostConfig {
         List<Path> userFiles = firstLine("userknownhostsfile").isPresent()
                 ? knownHosts()
                 : List.of(
-                        localUser.home().resolve(".ssh/known_hosts"), localUser.home().resolve(".ssh/known_hosts2"));
+                        localUser.home().resolve(".ssh/known_hosts"),
+                        localUser.home().resolve(".ssh/known_hosts2"));
         List<String> globalFiles =
                 firstLine("globalknownhostsfile").map(SshConfigLine::args).orElse(List.of("/etc/ssh/ssh_known_hosts"));
         return Stream.concat(

@@ -130,7 +130,9 @@ public final class GobReader {
             if (index < 0 || index >= fields.size()) {
                 throw new IOException("a gob struct has more fields than its type defines");
             }
-            entries.put(fields.get(index).name(), readValue(types.get(fields.get(index).type())));
+            entries.put(
+                    fields.get(index).name(),
+                    readValue(types.get(fields.get(index).type())));
         }
         return new Entries(entries);
     }

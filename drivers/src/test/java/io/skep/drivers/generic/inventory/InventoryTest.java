@@ -43,8 +43,7 @@ class InventoryTest {
                         "@2001:db8::22:22",
                         "bob@a.example.org:2203",
                         "bob@b.example.org:2203");
-        assertThat(read("hosts").notes())
-                .anyMatch(remark -> remark.startsWith("hosts:8: the port of two is ignored"));
+        assertThat(read("hosts").notes()).anyMatch(note -> note.startsWith("hosts:8: the port of two is ignored"));
     }
 
     @Test

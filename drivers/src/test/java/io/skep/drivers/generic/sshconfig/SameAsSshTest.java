@@ -107,14 +107,16 @@ class SameAsSshTest {
     void agrees_with_ssh_for_every_host(String text) throws Exception {
         Path file = writeConfig(text);
         // ssh takes the home directory from the user database.
-        LocalUser localUser =
-                new LocalUser(Path.of(System.getProperty("user.home")), System.getProperty("user.name"), System.getenv());
+        LocalUser localUser = new LocalUser(
+                Path.of(System.getProperty("user.home")), System.getProperty("user.name"), System.getenv());
 
         for (String host : HOSTS) {
             SshHostConfig actual = SshHostConfig.of(file, host, localUser);
             Map<String, List<String>> expected = settingsFromSsh(file, host);
 
-            assertThat(actual.hostName()).as("HostName of %s in:%n%s", host, text).isEqualTo(firstValue(expected, "hostname"));
+            assertThat(actual.hostName())
+                    .as("HostName of %s in:%n%s", host, text)
+                    .isEqualTo(firstValue(expected, "hostname"));
             assertThat(actual.user()).as("User of %s in:%n%s", host, text).isEqualTo(firstValue(expected, "user"));
             assertThat(Integer.toString(actual.port()))
                     .as("Port of %s in:%n%s", host, text)
@@ -140,7 +142,8 @@ class SameAsSshTest {
 
     @Test
     void rejects_what_ssh_rejects_and_reports_the_same_line() throws Exception {
-        for (String invalid : List.of("User", "Port none", "Port 70000", "User \"ann", "IdentityFile ~nobody-here/x %")) {
+        for (String invalid :
+                List.of("User", "Port none", "Port 70000", "User \"ann", "IdentityFile ~nobody-here/x %")) {
             Path file = writeConfig("Host *\n" + invalid + "\n");
 
             assertThat(errorMessage(file)).as(invalid).contains(file + ":2");
@@ -173,15 +176,15 @@ class SameAsSshTest {
         return Files.writeString(directory.resolve("config"), expanded);
     }
 
-    private static Map<String, List<String>> settingsFromSsh(Path file, String host) throws IOException, InterruptedException {
+    private static Map<String, List<String>> settingsFromSsh(Path file, String host)
+            throws IOException, InterruptedException {
         Process process;
         try {
             process = new ProcessBuilder("ssh", "-G", "-F", file.toString(), host)
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException e) {
-            throw new AssertionError(
-                    "this test requires ssh. Run `apt-get install openssh-client`", e);
+            throw new AssertionError("this test requires ssh. Run `apt-get install openssh-client`", e);
         }
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -225,7 +228,8 @@ class SameAsSshTest {
     /** Formats the known_hosts files as ssh does, which prints its defaults if none is configured. */
     private static String knownHosts(SshHostConfig actual, LocalUser localUser) {
         Path defaultFile = localUser.home().resolve(".ssh/known_hosts");
-        List<Path> files = actual.knownHosts().isEmpty() ? List.of(defaultFile, Path.of(defaultFile + "2")) : actual.knownHosts();
+        List<Path> files =
+                actual.knownHosts().isEmpty() ? List.of(defaultFile, Path.of(defaultFile + "2")) : actual.knownHosts();
         return files.stream().map(Path::toString).collect(Collectors.joining(" "));
     }
 

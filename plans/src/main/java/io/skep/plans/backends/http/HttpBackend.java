@@ -143,7 +143,8 @@ public final class HttpBackend implements RemoteBackend {
                 }
                 if (fetched.etag().isPresent() || (!fetched.exists() && !lock.isConfigured())) {
                     checkConditionalWrites(fetched);
-                    WriteResult result = write(fetched.document().withEntries(updated), conditionHeaders(fetched), Optional.empty());
+                    WriteResult result =
+                            write(fetched.document().withEntries(updated), conditionHeaders(fetched), Optional.empty());
                     if (result == WriteResult.DONE) {
                         return true;
                     } else if (result == WriteResult.LOCKED && lock.isConfigured()) {
@@ -165,23 +166,28 @@ public final class HttpBackend implements RemoteBackend {
      */
     private void checkConditionalWrites(FetchedDocument fetched) throws IOException {
         if (!conditionalWritesChecked && fetched.etag().isPresent()) {
-            WriteResult result = write(fetched.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty());
+            WriteResult result =
+                    write(fetched.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty());
             if (result == WriteResult.DONE) {
-                throw new UserError("The server at " + location() + " sends entity tags but ignores If-Match, so two processes could" + " change the state at the same time. Use another server.");
+                throw new UserError("The server at " + location()
+                        + " sends entity tags but ignores If-Match, so two processes could"
+                        + " change the state at the same time. Use another server.");
             }
             conditionalWritesChecked = result == WriteResult.OUTDATED || !lock.isConfigured();
         }
     }
 
     /** Applies an update while this process holds the server's lock, and returns whether it changed the entries. */
-    private boolean updateUnderLock(UnaryOperator<SortedMap<String, byte[]>> updater, String lockId) throws IOException {
+    private boolean updateUnderLock(UnaryOperator<SortedMap<String, byte[]>> updater, String lockId)
+            throws IOException {
         FetchedDocument fetched = fetch();
         SortedMap<String, byte[]> updated =
                 updater.apply(new TreeMap<>(fetched.document().entries()));
         if (hasSameEntries(updated, fetched.document().entries())) {
             return false;
         }
-        if (write(fetched.document().withEntries(updated), conditionHeaders(fetched), Optional.of(lockId)) != WriteResult.DONE) {
+        if (write(fetched.document().withEntries(updated), conditionHeaders(fetched), Optional.of(lockId))
+                != WriteResult.DONE) {
             throw new IOException("the server rejected a write while skep held the lock");
         }
         return true;
@@ -195,7 +201,8 @@ public final class HttpBackend implements RemoteBackend {
 
     private static boolean hasSameEntries(SortedMap<String, byte[]> first, SortedMap<String, byte[]> second) {
         return first.keySet().equals(second.keySet())
-                && first.entrySet().stream().allMatch(entry -> Arrays.equals(entry.getValue(), second.get(entry.getKey())));
+                && first.entrySet().stream()
+                        .allMatch(entry -> Arrays.equals(entry.getValue(), second.get(entry.getKey())));
     }
 
     private FetchedDocument fetch() throws IOException {
@@ -212,12 +219,15 @@ public final class HttpBackend implements RemoteBackend {
         throw HttpLock.failure("GET", response, location());
     }
 
-    private WriteResult write(HttpStateDocument document, Map<String, String> condition, Optional<String> lockId) throws IOException {
+    private WriteResult write(HttpStateDocument document, Map<String, String> condition, Optional<String> lockId)
+            throws IOException {
         Map<String, String> requestHeaders = new TreeMap<>(headers);
         requestHeaders.putAll(condition);
         requestHeaders.put("content-type", "application/json");
-        URI address = lockId.map(value -> HttpLock.withLockId(settings.address(), value)).orElse(settings.address());
-        HttpResponse<byte[]> response = transport.send(settings.updateMethod(), address, requestHeaders, document.toBytes());
+        URI address = lockId.map(value -> HttpLock.withLockId(settings.address(), value))
+                .orElse(settings.address());
+        HttpResponse<byte[]> response =
+                transport.send(settings.updateMethod(), address, requestHeaders, document.toBytes());
         if (response.statusCode() == 412) {
             return WriteResult.OUTDATED;
         } else if (response.statusCode() == 409 || (response.statusCode() == 423 && lock.isConfigured())) {
@@ -232,7 +242,9 @@ public final class HttpBackend implements RemoteBackend {
     /** Checks after a write that the server offers a lock or an entity tag to protect the next write. */
     private void requireConcurrencyControl(Optional<String> lockId) throws IOException {
         if (lockId.isEmpty() && !lock.isConfigured() && fetch().etag().isEmpty()) {
-            throw new UserError("The server at " + location() + " sends no entity tags and lock_address is not set, so two processes" + " could change the state at the same time. Set lock_address, or use another server.");
+            throw new UserError("The server at " + location()
+                    + " sends no entity tags and lock_address is not set, so two processes"
+                    + " could change the state at the same time. Set lock_address, or use another server.");
         }
     }
 }

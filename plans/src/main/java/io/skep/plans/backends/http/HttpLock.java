@@ -48,7 +48,9 @@ final class HttpLock {
             holder = acquire();
         }
         if (holder.isPresent()) {
-            throw new RemoteBackend.BusyException("The server at " + settings.address() + " is locked: " + holder.get() + ". skep holds this lock only during a write. If that run has ended, run `skep force-unlock " + holder.get().id() + "`.");
+            throw new RemoteBackend.BusyException("The server at " + settings.address() + " is locked: " + holder.get()
+                    + ". skep holds this lock only during a write. If that run has ended, run `skep force-unlock "
+                    + holder.get().id() + "`.");
         }
         try (Closeable _ = this::releaseOwn) {
             return action.run(outstanding.orElseThrow().id());
@@ -78,7 +80,8 @@ final class HttpLock {
      * Releases a lock. A conflict counts as success, because it means that another process has acquired the lock since.
      */
     void release(ServerLock lock) throws IOException {
-        HttpResponse<byte[]> response = transport.send(settings.unlockMethod(), address(), jsonHeaders(), LockInfo.toBytes(lock));
+        HttpResponse<byte[]> response =
+                transport.send(settings.unlockMethod(), address(), jsonHeaders(), LockInfo.toBytes(lock));
         if (response.statusCode() / 100 != 2 && !isConflict(response)) {
             throw failure(settings.unlockMethod(), response, address().toString());
         }
@@ -91,7 +94,8 @@ final class HttpLock {
                 () -> LockInfo.ofThisProcess(UUID.randomUUID().toString()));
         URI address = address();
         outstanding = Optional.of(ownLock);
-        HttpResponse<byte[]> response = transport.send(settings.lockMethod(), address, jsonHeaders(), LockInfo.toBytes(ownLock));
+        HttpResponse<byte[]> response =
+                transport.send(settings.lockMethod(), address, jsonHeaders(), LockInfo.toBytes(ownLock));
         if (response.statusCode() == 200) {
             return Optional.empty();
         } else if (!isConflict(response)) {
@@ -116,7 +120,11 @@ final class HttpLock {
 
     private URI address() {
         return settings.lockAddress()
-                .orElseThrow(() -> new UserError("The server at " + settings.address() + " sends no entity tags and lock_address is not set, so two" + " processes could change the state at the same time. Set lock_address, or use another server."));
+                .orElseThrow(
+                        () -> new UserError(
+                                "The server at " + settings.address()
+                                        + " sends no entity tags and lock_address is not set, so two"
+                                        + " processes could change the state at the same time. Set lock_address, or use another server."));
     }
 
     /** Returns whether the server refused a request because its lock is held. */
@@ -135,7 +143,9 @@ final class HttpLock {
         if (HttpTransport.isTransient(response.statusCode()) || response.statusCode() == 423) {
             return new IOException(message);
         }
-        throw new UserError("The server at " + location + " rejected the request: " + message + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and" + " SKEP_HTTP_PASSWORD).");
+        throw new UserError("The server at " + location + " rejected the request: " + message
+                + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and"
+                + " SKEP_HTTP_PASSWORD).");
     }
 
     private Map<String, String> jsonHeaders() {

@@ -23,7 +23,8 @@ public record HttpSettings(
     public HttpSettings {
         if (address.getUserInfo() != null) {
             throw new UserError(
-                    "The state address must not contain a user name or password, because it is stored in a file." + " Set SKEP_HTTP_USERNAME and SKEP_HTTP_PASSWORD instead.");
+                    "The state address must not contain a user name or password, because it is stored in a file."
+                            + " Set SKEP_HTTP_USERNAME and SKEP_HTTP_PASSWORD instead.");
         }
     }
 

@@ -42,7 +42,8 @@ record HttpStateDocument(long serial, SortedMap<String, byte[]> entries) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.put("version", 4).put("serial", serial).put("lineage", "skep").put("skep_format", FORMAT);
         ObjectNode entriesNode = document.putObject("kept");
-        entries.forEach((name, content) -> entriesNode.put(name, Base64.getEncoder().encodeToString(content)));
+        entries.forEach(
+                (name, content) -> entriesNode.put(name, Base64.getEncoder().encodeToString(content)));
         return document.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -56,7 +57,8 @@ record HttpStateDocument(long serial, SortedMap<String, byte[]> entries) {
             JsonNode document = MAPPER.readTree(new String(bytes, StandardCharsets.UTF_8));
             int format = document.path("skep_format").asInt(0);
             if (format > FORMAT) {
-                throw new UserError("The state at " + location + " was written by a newer skep (format " + format + "; this version supports format " + FORMAT + "). Use the newer version of skep.");
+                throw new UserError("The state at " + location + " was written by a newer skep (format " + format
+                        + "; this version supports format " + FORMAT + "). Use the newer version of skep.");
             } else if (format < 1 || !document.path("kept").isObject()) {
                 throw foreignDocumentError(location);
             }
@@ -73,6 +75,7 @@ record HttpStateDocument(long serial, SortedMap<String, byte[]> entries) {
     }
 
     private static UserError foreignDocumentError(String location) {
-        return new UserError("The document at " + location + " was not written by skep. Nothing was changed. Configure a separate" + " address for this state.");
+        return new UserError("The document at " + location
+                + " was not written by skep. Nothing was changed. Configure a separate" + " address for this state.");
     }
 }

@@ -49,7 +49,9 @@ final class LayoutV1 {
     Optional<State> load() {
         Optional<byte[]> bytes = readIfExists(snapshot);
         if (bytes.isPresent() && Arrays.equals(bytes.get(), UPGRADE_NOTICE)) {
-            throw new UserError("All state files in " + directory.resolve("state") + " are missing. Nothing was changed." + " Restore the directory from a backup. If you have none, run `skep recover`.");
+            throw new UserError(
+                    "All state files in " + directory.resolve("state") + " are missing. Nothing was changed."
+                            + " Restore the directory from a backup. If you have none, run `skep recover`.");
         } else if (bytes.isEmpty()) {
             requireNoLeftovers();
             return Optional.empty();
@@ -80,7 +82,9 @@ final class LayoutV1 {
 
     /** Replaces the snapshot with {@link #UPGRADE_NOTICE}. The old files are preserved under the prefix {@code format-1.}. */
     void retire() {
-        if (readIfExists(snapshot).filter(bytes -> Arrays.equals(bytes, UPGRADE_NOTICE)).isPresent()) {
+        if (readIfExists(snapshot)
+                .filter(bytes -> Arrays.equals(bytes, UPGRADE_NOTICE))
+                .isPresent()) {
             return;
         }
         for (String name : List.of("journal.jsonl", "journal.previous.jsonl", "state.backup.json", "state.json")) {
@@ -96,7 +100,8 @@ final class LayoutV1 {
     private void requireNoLeftovers() {
         for (String leftover : List.of("state.backup.json", "journal.jsonl", "journal.previous.jsonl")) {
             if (Files.exists(directory.resolve(leftover))) {
-                throw new UserError(snapshot + " is missing, but " + leftover + " exists. Nothing was changed." + " Restore it from a backup, or run `skep recover` to continue with what is still readable.");
+                throw new UserError(snapshot + " is missing, but " + leftover + " exists. Nothing was changed."
+                        + " Restore it from a backup, or run `skep recover` to continue with what is still readable.");
             }
         }
     }
@@ -111,7 +116,8 @@ final class LayoutV1 {
         for (JournalCodec.Line line : lines) {
             if (line.entry() instanceof JournalEntry.Opened opened
                     && !opened.lineage().equals(base.lineage())) {
-                throw new UserError(journal + " belongs to a different state than " + snapshot + ". Nothing was changed. Restore both from the same backup.");
+                throw new UserError(journal + " belongs to a different state than " + snapshot
+                        + ". Nothing was changed. Restore both from the same backup.");
             } else if (line.serial() > base.serial()) {
                 builder.apply(line.serial(), line.entry());
             }

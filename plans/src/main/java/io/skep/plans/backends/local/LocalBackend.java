@@ -176,8 +176,7 @@ public final class LocalBackend implements Backend {
         try {
             Files.deleteIfExists(directory.resolve(name));
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "Cannot remove " + name + " in " + directory + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot remove " + name + " in " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -201,8 +200,7 @@ public final class LocalBackend implements Backend {
         try {
             AtomicFile.syncParentDirectory(directory.resolve(name));
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "Cannot write " + name + " in " + directory + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot write " + name + " in " + directory + ": " + e.getMessage(), e);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.skep.plans.backends.local;
 
 import io.skep.plans.apply.Pace;
-import io.skep.plans.backends.remote.BackendType.BackendConfig;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.State;
@@ -11,11 +10,7 @@ import io.skep.plans.core.store.StateCodec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Stores a state in the {@code state} subdirectory of skep's data directory. If that is empty, it reads a state in

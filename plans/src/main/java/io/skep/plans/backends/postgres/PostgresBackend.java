@@ -51,8 +51,9 @@ public final class PostgresBackend implements RemoteBackend {
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        return Optional.ofNullable(queryObjects("SELECT name, content FROM " + table + " WHERE state = ? AND name = ?", name)
-                .get(name));
+        return Optional.ofNullable(
+                queryObjects("SELECT name, content FROM " + table + " WHERE state = ? AND name = ?", name)
+                        .get(name));
     }
 
     @Override

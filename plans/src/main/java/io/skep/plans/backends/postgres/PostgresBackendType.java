@@ -23,7 +23,8 @@ public final class PostgresBackendType implements BackendType {
 
     @Override
     public RemoteBackend createBackend(BackendConfig config) {
-        PostgresSettings settings = new PostgresSettings(config.attribute("url"), config.attribute("schema", "skep"), config.key());
+        PostgresSettings settings =
+                new PostgresSettings(config.attribute("url"), config.attribute("schema", "skep"), config.key());
         return new PostgresBackend(settings, config.environment());
     }
 }

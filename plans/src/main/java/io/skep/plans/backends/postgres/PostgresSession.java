@@ -43,7 +43,8 @@ final class PostgresSession {
             try {
                 return work.execute(openConnection);
             } catch (SQLException missing) {
-                if (!UNDEFINED_TABLE.equals(missing.getSQLState()) && !INVALID_SCHEMA_NAME.equals(missing.getSQLState())) {
+                if (!UNDEFINED_TABLE.equals(missing.getSQLState())
+                        && !INVALID_SCHEMA_NAME.equals(missing.getSQLState())) {
                     throw missing;
                 }
                 createTable(openConnection);
@@ -126,9 +127,14 @@ final class PostgresSession {
      */
     private IOException translate(SQLException e) {
         String sqlState = Optional.ofNullable(e.getSQLState()).orElse("");
-        if (sqlState.startsWith("42") || sqlState.startsWith("28") || sqlState.startsWith("3D") || sqlState.startsWith("0A")) {
+        if (sqlState.startsWith("42")
+                || sqlState.startsWith("28")
+                || sqlState.startsWith("3D")
+                || sqlState.startsWith("0A")) {
             throw new UserError(
-                    "The state database " + settings.location() + " rejected the request: " + firstLineOf(e) + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema " + settings.schema() + ", or CREATE on the database if that schema does not exist.",
+                    "The state database " + settings.location() + " rejected the request: " + firstLineOf(e)
+                            + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema "
+                            + settings.schema() + ", or CREATE on the database if that schema does not exist.",
                     e);
         }
         return new IOException(firstLineOf(e), e);

@@ -18,15 +18,16 @@ public record PostgresSettings(String url, String schema, String state) {
     public PostgresSettings {
         if (url.contains("@") || url.contains("password=")) {
             throw new UserError(
-                    "The URL of the state database must not contain a user or password, because it is stored in a file." + " Set PGUSER and PGPASSWORD, or use ~/.pgpass.");
+                    "The URL of the state database must not contain a user or password, because it is stored in a file."
+                            + " Set PGUSER and PGPASSWORD, or use ~/.pgpass.");
         }
         url = url.replaceFirst("^(jdbc:)?postgres(ql)?:", "jdbc:postgresql:");
         if (!url.startsWith("jdbc:postgresql://")) {
             throw new UserError("The URL of the state database must have the form postgresql://host:5432/database.");
         }
         if (!SCHEMA_NAME.matcher(schema).matches()) {
-            throw new UserError(
-                    "\"" + schema + "\" is not a valid schema name. Use only lowercase letters, digits and underscores.");
+            throw new UserError("\"" + schema
+                    + "\" is not a valid schema name. Use only lowercase letters, digits and underscores.");
         }
     }
 

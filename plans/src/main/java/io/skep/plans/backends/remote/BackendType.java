@@ -57,7 +57,9 @@ public interface BackendType {
          * else the topology's name. Both get the workspace's suffix, so two workspaces never share a state.
          */
         public String key() {
-            return Optional.ofNullable(attributes.get("key")).map(this::withWorkspaceSuffix).orElse(topology);
+            return Optional.ofNullable(attributes.get("key"))
+                    .map(this::withWorkspaceSuffix)
+                    .orElse(topology);
         }
 
         /** Returns a configured location with the workspace's name appended, or unchanged in the default workspace. */
@@ -91,8 +93,7 @@ public interface BackendType {
                 } catch (IllegalArgumentException e) {
                     throw new UserError(name + " is not a valid URL: " + e.getMessage(), e);
                 }
-                throw new UserError(
-                        name + " must be a URL such as https://state.example.org/shop.");
+                throw new UserError(name + " must be a URL such as https://state.example.org/shop.");
             });
         }
     }

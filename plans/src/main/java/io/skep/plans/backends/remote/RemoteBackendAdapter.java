@@ -59,7 +59,8 @@ public final class RemoteBackendAdapter implements Backend {
     @Override
     public boolean exists(String name) {
         return withRetries(() -> remote.list(name)).stream()
-                .anyMatch(entryName -> entryName.equals(name) || entryName.startsWith(name.endsWith("/") ? name : name + "/"));
+                .anyMatch(entryName ->
+                        entryName.equals(name) || entryName.startsWith(name.endsWith("/") ? name : name + "/"));
     }
 
     /** Prefers a whole entry to its parts, because the whole entry was written to replace them. */
@@ -91,7 +92,9 @@ public final class RemoteBackendAdapter implements Backend {
         for (int number = 0; number < parts.size(); number++) {
             byte[] content = parts.get(partName(name, number));
             if (content == null) {
-                throw new UserError("Part " + number + " of " + name + " in " + location() + " is missing, but later parts exist. Nothing was changed. Run `skep recover` to continue with" + " the data that is still readable.");
+                throw new UserError("Part " + number + " of " + name + " in " + location()
+                        + " is missing, but later parts exist. Nothing was changed. Run `skep recover` to continue with"
+                        + " the data that is still readable.");
             }
             if (number > 0) {
                 joined.writeBytes(content);
@@ -165,7 +168,9 @@ public final class RemoteBackendAdapter implements Backend {
     @Override
     public Optional<Appender> createAppendable(String name) {
         byte[] writerId = (UUID.randomUUID() + "\n").getBytes(StandardCharsets.UTF_8);
-        return !exists(name) && createWithRetries(partName(name, 0), writerId) ? Optional.of(new PartAppender(name)) : Optional.empty();
+        return !exists(name) && createWithRetries(partName(name, 0), writerId)
+                ? Optional.of(new PartAppender(name))
+                : Optional.empty();
     }
 
     @Override
@@ -216,7 +221,9 @@ public final class RemoteBackendAdapter implements Backend {
             }
             closed = true;
             if (!createWithRetries(partName(name, nextPart), content)) {
-                throw new StateLockedException("Another run is writing to " + name + " in " + location() + ". skep has stopped writing and will start no more steps. Check what that run is doing," + " then run `skep plan` again.");
+                throw new StateLockedException("Another run is writing to " + name + " in " + location()
+                        + ". skep has stopped writing and will start no more steps. Check what that run is doing,"
+                        + " then run `skep plan` again.");
             }
             nextPart++;
             closed = false;
@@ -236,7 +243,8 @@ public final class RemoteBackendAdapter implements Backend {
             throw new StateLockedException(reason(busy));
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Cannot reach the state in " + location() + ": " + reason(e) + ". Tried " + RETRY_POLICY.maxAttempts() + " times.",
+                    "Cannot reach the state in " + location() + ": " + reason(e) + ". Tried "
+                            + RETRY_POLICY.maxAttempts() + " times.",
                     e);
         }
     }

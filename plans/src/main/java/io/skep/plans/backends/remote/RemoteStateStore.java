@@ -45,7 +45,8 @@ public final class RemoteStateStore extends BackendStateStore {
     @Override
     protected Optional<State> loadLegacy() {
         if (LocalStateStore.exists(dataDirectory)) {
-            throw new UserError("There is no state in " + location() + " yet, but a local state exists in " + dataDirectory + ". Nothing was changed. Run `skep state migrate` to move it.");
+            throw new UserError("There is no state in " + location() + " yet, but a local state exists in "
+                    + dataDirectory + ". Nothing was changed. Run `skep state migrate` to move it.");
         }
         return Optional.empty();
     }
@@ -68,7 +69,8 @@ public final class RemoteStateStore extends BackendStateStore {
 
     @Override
     public List<String> warnings() {
-        return Stream.concat(super.warnings().stream(), backendWarnings.stream()).toList();
+        return Stream.concat(super.warnings().stream(), backendWarnings.stream())
+                .toList();
     }
 
     /** Adds a warning to those that {@link #warnings} returns. */

@@ -72,8 +72,8 @@ public final class S3Backend implements RemoteBackend {
     public SortedMap<String, byte[]> readAll(String prefix) throws IOException {
         SortedMap<String, Future<Optional<byte[]>>> pendingReads = new TreeMap<>();
         SortedMap<String, byte[]> entries = new TreeMap<>();
-        try (ExecutorService executor =
-                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, Thread.ofVirtual().factory())) {
+        try (ExecutorService executor = Executors.newFixedThreadPool(
+                MAX_CONCURRENT_READS, Thread.ofVirtual().factory())) {
             for (String name : list(prefix)) {
                 Callable<Optional<byte[]>> readTask = () -> read(name);
                 pendingReads.put(name, executor.submit(readTask));
@@ -132,9 +132,7 @@ public final class S3Backend implements RemoteBackend {
     /** Leaves objects in subdirectories, because another state's key may be nested under this one's. */
     @Override
     public void clear() throws IOException {
-        remove(list("").stream()
-                .filter(name -> name.matches("[^/]+(/\\d{9})?"))
-                .toList());
+        remove(list("").stream().filter(name -> name.matches("[^/]+(/\\d{9})?")).toList());
         remove(List.of(PROBE_NAME));
     }
 
@@ -162,8 +160,9 @@ public final class S3Backend implements RemoteBackend {
         boolean firstCreated = putIfAbsent(PROBE_NAME, content);
         boolean secondCreated = putIfAbsent(PROBE_NAME, content);
         if (firstCreated && secondCreated) {
-            throw new UserError(
-                    "The S3 server for " + location() + " ignores If-None-Match, so two processes could change the state" + " at the same time. Use a server that supports it, or store the state in PostgreSQL.");
+            throw new UserError("The S3 server for " + location()
+                    + " ignores If-None-Match, so two processes could change the state"
+                    + " at the same time. Use a server that supports it, or store the state in PostgreSQL.");
         }
         conditionalWritesChecked = true;
     }
@@ -184,7 +183,8 @@ public final class S3Backend implements RemoteBackend {
 
     private void throwIfBucketMissing(HttpResponse<byte[]> response) {
         if (S3Listing.errorCode(response.body()).equals("NoSuchBucket")) {
-            throw new UserError("The bucket " + settings.bucket() + " does not exist. Create it with versioning disabled, then run" + " the command again.");
+            throw new UserError("The bucket " + settings.bucket()
+                    + " does not exist. Create it with versioning disabled, then run" + " the command again.");
         }
     }
 
@@ -195,7 +195,8 @@ public final class S3Backend implements RemoteBackend {
             return new IOException(message);
         }
         throwIfBucketMissing(response);
-        throw new UserError(
-                "The S3 server for " + location() + " rejected the request: " + message + ". Check the credentials, the region and the bucket policy. skep needs permission to list," + " read, write and delete objects.");
+        throw new UserError("The S3 server for " + location() + " rejected the request: " + message
+                + ". Check the credentials, the region and the bucket policy. skep needs permission to list,"
+                + " read, write and delete objects.");
     }
 }

@@ -32,7 +32,9 @@ public final class S3BackendType implements BackendType {
         String region = Optional.ofNullable(config.attributes().get("region"))
                 .or(() -> Optional.ofNullable(config.environment().get("AWS_REGION")))
                 .or(() -> Optional.ofNullable(config.environment().get("AWS_DEFAULT_REGION")))
-                .orElseThrow(() -> new UserError("No region is set for the state bucket. Add one to the s3 block, such as" + " region = \"eu-west-1\", or set AWS_REGION."));
+                .orElseThrow(
+                        () -> new UserError("No region is set for the state bucket. Add one to the s3 block, such as"
+                                + " region = \"eu-west-1\", or set AWS_REGION."));
         S3Settings settings = new S3Settings(
                 config.attribute("bucket"), config.key().replaceAll("^/+|/+$", ""), region, config.address("endpoint"));
         return new S3Backend(

@@ -31,7 +31,10 @@ record S3Credentials(String accessKeyId, String secretAccessKey, Optional<String
         String keyId = properties.getOrDefault("aws_access_key_id", "");
         String secret = properties.getOrDefault("aws_secret_access_key", "");
         if (keyId.isEmpty() || secret.isEmpty()) {
-            throw new UserError("No credentials were found for the state bucket. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY," + " or add them to ~/.aws/credentials. To use another credential source, run:" + " eval \"$(aws configure export-credentials --format env)\"");
+            throw new UserError(
+                    "No credentials were found for the state bucket. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
+                            + " or add them to ~/.aws/credentials. To use another credential source, run:"
+                            + " eval \"$(aws configure export-credentials --format env)\"");
         }
         String session = properties.getOrDefault("aws_session_token", "");
         return new S3Credentials(keyId, secret, Optional.of(session).filter(token -> !token.isEmpty()));

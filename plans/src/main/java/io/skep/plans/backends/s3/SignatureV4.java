@@ -48,7 +48,8 @@ final class SignatureV4 {
             Instant now) {
         String timestamp = TIMESTAMP_FORMAT.format(now);
         String payloadHash = Sha256.hex(body);
-        TreeMap<String, String> addedHeaders = new TreeMap<>(Map.of("x-amz-date", timestamp, "x-amz-content-sha256", payloadHash));
+        TreeMap<String, String> addedHeaders =
+                new TreeMap<>(Map.of("x-amz-date", timestamp, "x-amz-content-sha256", payloadHash));
         credentials.sessionToken().ifPresent(token -> addedHeaders.put("x-amz-security-token", token));
         TreeMap<String, String> headersToSign = new TreeMap<>(headers);
         headersToSign.putAll(addedHeaders);
@@ -56,15 +57,21 @@ final class SignatureV4 {
         String canonicalHeaders = headersToSign.entrySet().stream()
                 .map(header -> header.getKey() + ":" + header.getValue().strip() + "\n")
                 .collect(Collectors.joining());
-        String canonicalRequest = String.join("\n", method, path, canonicalQuery(query), canonicalHeaders, signedHeaders, payloadHash);
+        String canonicalRequest =
+                String.join("\n", method, path, canonicalQuery(query), canonicalHeaders, signedHeaders, payloadHash);
         String scope = timestamp.substring(0, DATE_LENGTH) + "/" + region + "/s3/aws4_request";
         String stringToSign = String.join(
-                "\n", "AWS4-HMAC-SHA256", timestamp, scope, Sha256.hex(canonicalRequest.getBytes(StandardCharsets.UTF_8)));
-        String signature = HexFormat.of().formatHex(hmac(signingKey(timestamp.substring(0, DATE_LENGTH)), stringToSign));
+                "\n",
+                "AWS4-HMAC-SHA256",
+                timestamp,
+                scope,
+                Sha256.hex(canonicalRequest.getBytes(StandardCharsets.UTF_8)));
+        String signature =
+                HexFormat.of().formatHex(hmac(signingKey(timestamp.substring(0, DATE_LENGTH)), stringToSign));
         addedHeaders.put(
                 "authorization",
-                "AWS4-HMAC-SHA256 Credential=" + credentials.accessKeyId() + "/" + scope + ",SignedHeaders=" + signedHeaders
-                        + ",Signature=" + signature);
+                "AWS4-HMAC-SHA256 Credential=" + credentials.accessKeyId() + "/" + scope + ",SignedHeaders="
+                        + signedHeaders + ",Signature=" + signature);
         return addedHeaders;
     }
 

@@ -60,7 +60,8 @@ public final class ApplyOperation {
     public ApplyResult run(Plan plan) throws InterruptedException {
         SecretDigest digests = new SecretDigest(plan.lineage());
         StoredJson json = new StoredJson(digests, context.types());
-        StalePlanCheck staleCheck = new StalePlanCheck(plan, digests, context.types(), new LocalPaths(context.directory()));
+        StalePlanCheck staleCheck =
+                new StalePlanCheck(plan, digests, context.types(), new LocalPaths(context.directory()));
         try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.check(stored);
@@ -72,7 +73,8 @@ public final class ApplyOperation {
             preflight.check(plan, new DefaultPreflightContext(view, new Redactor()));
             JournalEntries journalEntries = new JournalEntries(plan, refresh.outputs(), context.resolver());
             List<JournalEntry> refreshEntries = journalEntries.refreshEntries(state, refresh.observed(), json);
-            DeferredConditions conditions = new DeferredConditions(plan.metadata(), new DeferredValues(context.resolver(), refresh.outputs()::get));
+            DeferredConditions conditions = new DeferredConditions(
+                    plan.metadata(), new DeferredValues(context.resolver(), refresh.outputs()::get));
             if (plan.steps().isEmpty()
                     && refreshEntries.isEmpty()
                     && plan.metadata().stateUpdates().isEmpty()
@@ -80,7 +82,8 @@ public final class ApplyOperation {
                 List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
                 return new ApplyResult(state, List.of(), failures, List.of(), false, conditions.evaluateChecks());
             }
-            return applyWithJournal(plan, new InitialState(stored, state), refresh, journalEntries, refreshEntries, json, conditions);
+            return applyWithJournal(
+                    plan, new InitialState(stored, state), refresh, journalEntries, refreshEntries, json, conditions);
         } catch (JournalWriter.WriteException e) {
             throw e.unwrap();
         }
@@ -90,7 +93,8 @@ public final class ApplyOperation {
     private State loadState(Plan plan) {
         return context.store().load().orElseGet(() -> {
             if (plan.serial() > 0) {
-                throw new StalePlanException("The plan was created for a state that is not in this directory. Run `skep plan` again.");
+                throw new StalePlanException(
+                        "The plan was created for a state that is not in this directory. Run `skep plan` again.");
             }
             return context.store().create(plan.topology(), plan.lineage());
         });
@@ -135,7 +139,8 @@ public final class ApplyOperation {
         if (!initialEntries.isEmpty()) {
             writer.append(initialEntries);
         }
-        PlanExecutor.Result result = execute(plan, initial.afterUpdates(), refresh, journalEntries, writer, json, conditions);
+        PlanExecutor.Result result =
+                execute(plan, initial.afterUpdates(), refresh, journalEntries, writer, json, conditions);
         result.fatalError().ifPresent(cause -> {
             throw new JournalWriter.WriteException(cause);
         });
@@ -156,7 +161,8 @@ public final class ApplyOperation {
             failures.addAll(conditions.checkUntouched(touched));
             warnings.addAll(conditions.evaluateChecks());
         }
-        return new ApplyResult(writer.state(), result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
+        return new ApplyResult(
+                writer.state(), result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
     }
 
     private PlanExecutor.Result execute(
@@ -172,21 +178,35 @@ public final class ApplyOperation {
                 .filter(Change.Delete.class::isInstance)
                 .map(Change::address)
                 .collect(Collectors.toSet());
-        RefreshView view = new RefreshView(context, ownership, refresh.outputs(), refresh.observed(), new RefreshCache(), deleted::contains);
+        RefreshView view = new RefreshView(
+                context, ownership, refresh.outputs(), refresh.observed(), new RefreshCache(), deleted::contains);
         StepRunner runner = new StepRunner(
-                view, writer, journalEntries, conditions, json, stopSignal, plan.desired().values());
+                view,
+                writer,
+                journalEntries,
+                conditions,
+                json,
+                stopSignal,
+                plan.desired().values());
         return new PlanExecutor(
-                        plan.steps(), plan.desired().isEmpty(), runner, context.parallelism(), stopSignal, context.listener())
+                        plan.steps(),
+                        plan.desired().isEmpty(),
+                        runner,
+                        context.parallelism(),
+                        stopSignal,
+                        context.listener())
                 .run();
     }
 
-    private void closeJournal(Journal journal, JournalWriter writer, PlanExecutor.Result result, JournalEntries journalEntries) {
+    private void closeJournal(
+            Journal journal, JournalWriter writer, PlanExecutor.Result result, JournalEntries journalEntries) {
         boolean complete = result.failed().isEmpty() && result.skipped().isEmpty();
         List<JournalEntry> finalEntries = new ArrayList<>();
         if (complete) {
             finalEntries.addAll(journalEntries.outputEntries(writer.state()));
         }
-        finalEntries.add(new JournalEntry.Closed(complete ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
+        finalEntries.add(
+                new JournalEntry.Closed(complete ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
         writer.append(finalEntries);
         journal.close(writer.state());
     }

@@ -105,7 +105,8 @@ record DefaultPreflightContext(RefreshView view, Redactor redactor) implements P
     }
 
     @Override
-    public Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+    public Optional<RegistryCredentials> registryCredentials(String server)
+            throws RemoteException, InterruptedException {
         return view.registryCredentials(server);
     }
 

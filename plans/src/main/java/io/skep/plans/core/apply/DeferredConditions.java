@@ -68,7 +68,8 @@ final class DeferredConditions {
     List<Diagnostic> evaluateChecks() {
         return metadata.checks().stream()
                 .map(check -> new Check(
-                        check.name(), check.asserts().stream().map(this::resolveKnown).toList()))
+                        check.name(),
+                        check.asserts().stream().map(this::resolveKnown).toList()))
                 .flatMap(check -> CheckResults.failures(check).stream())
                 .toList();
     }
@@ -82,6 +83,8 @@ final class DeferredConditions {
 
     private Condition resolveKnown(Condition condition) {
         return new Condition(
-                deferredValues.resolveKnown(condition.value()), deferredValues.resolveKnown(condition.message()), condition.location());
+                deferredValues.resolveKnown(condition.value()),
+                deferredValues.resolveKnown(condition.message()),
+                condition.location());
     }
 }

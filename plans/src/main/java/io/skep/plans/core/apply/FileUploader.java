@@ -25,7 +25,8 @@ public record FileUploader(OperationContext context, ReadContext readContext) {
         context.hosts()
                 .connect(
                         host,
-                        new LocalPaths(context.directory()).resolve(deferredValues.reveal(new JumpResolver(readContext::outputs).resolve(host))))
+                        new LocalPaths(context.directory())
+                                .resolve(deferredValues.reveal(new JumpResolver(readContext::outputs).resolve(host))))
                 .upload(content, path, "0600");
     }
 }

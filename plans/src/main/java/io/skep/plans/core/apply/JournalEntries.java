@@ -79,7 +79,8 @@ final class JournalEntries {
         }
         boolean resumed = change(step) instanceof Change.Create create && create.resumed();
         boolean fromScratch = step.status() == ResourceStatus.MAKING && !resumed;
-        return Optional.of(new Intent(step.status(), fromScratch, deferredValues.resolveKnown(desired.spec()), desired.dependencies()));
+        return Optional.of(new Intent(
+                step.status(), fromScratch, deferredValues.resolveKnown(desired.spec()), desired.dependencies()));
     }
 
     /** Returns the entry to write once the last step of a resource has completed. */
@@ -96,7 +97,8 @@ final class JournalEntries {
     List<JournalEntry> refreshEntries(State state, Map<Address, Observed> observed, StoredJson json) {
         List<JournalEntry> entries = new ArrayList<>();
         for (ResourceState stored : state.resources().values()) {
-            if (stored.status() == ResourceStatus.MAKING && observed.get(stored.address()) instanceof Observed.Present) {
+            if (stored.status() == ResourceStatus.MAKING
+                    && observed.get(stored.address()) instanceof Observed.Present) {
                 unrecordedOutputs(stored).ifPresent(entries::add);
             }
         }
@@ -133,15 +135,21 @@ final class JournalEntries {
      * manager.
      */
     private Optional<JournalEntry> unrecordedOutputs(ResourceState pending) {
-        TreeMap<String, Value> newOutputs = new TreeMap<>(resourceOutputs.get(pending.address()).entries());
+        TreeMap<String, Value> newOutputs =
+                new TreeMap<>(resourceOutputs.get(pending.address()).entries());
         newOutputs.keySet().removeAll(pending.outputs().entries().keySet());
         return newOutputs.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new JournalEntry.Done(pending.address() + "/look", pending.address(), new Entries(newOutputs)));
+                : Optional.of(
+                        new JournalEntry.Done(pending.address() + "/look", pending.address(), new Entries(newOutputs)));
     }
 
     private ResourceState finalState(Resource desired) {
         Address address = desired.address();
-        return ResourceState.settled(address, deferredValues.resolveKnown(desired.spec()), resourceOutputs.get(address), desired.dependencies());
+        return ResourceState.settled(
+                address,
+                deferredValues.resolveKnown(desired.spec()),
+                resourceOutputs.get(address),
+                desired.dependencies());
     }
 }

@@ -60,8 +60,8 @@ final class JournalWriter {
 
     JournalWriter(Journal journal, State state, String topology) {
         this.journal = journal;
-        this.stateBuilder =
-                new StateBuilder(new State(state.lineage(), journal.serial(), topology, state.resources(), state.outputs()));
+        this.stateBuilder = new StateBuilder(
+                new State(state.lineage(), journal.serial(), topology, state.resources(), state.outputs()));
     }
 
     /** Appends the entries in order and blocks until they are durable and reflected in the state. */

@@ -38,7 +38,8 @@ public record ParallelExec(HostAccess access, int parallelism) {
     }
 
     /** Runs the command on all hosts and waits for it to finish. Returns the results, sorted by host. */
-    public List<Result> run(Collection<Address> hosts, Command command, OutputListener listener) throws InterruptedException {
+    public List<Result> run(Collection<Address> hosts, Command command, OutputListener listener)
+            throws InterruptedException {
         Map<Address, Result> results = new ConcurrentSkipListMap<>();
         Semaphore permits = new Semaphore(parallelism);
         List<Thread> threads = new ArrayList<>();
@@ -61,7 +62,10 @@ public record ParallelExec(HostAccess access, int parallelism) {
     private Result runOnHost(Address host, Command command, OutputListener listener) {
         try {
             int exitCode = access.connect(host)
-                    .run(command, line -> listener.onLine(host, false, line), line -> listener.onLine(host, true, line));
+                    .run(
+                            command,
+                            line -> listener.onLine(host, false, line),
+                            line -> listener.onLine(host, true, line));
             return new Result(host, Optional.of(exitCode), "");
         } catch (RemoteException e) {
             return new Result(host, Optional.empty(), String.valueOf(e.getMessage()));

@@ -50,9 +50,18 @@ final class PlanExecutor {
 
     /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
     record Result(
-            List<String> completed, List<Outcome.Failed> failed, List<String> skipped, Optional<Throwable> fatalError) {}
+            List<String> completed,
+            List<Outcome.Failed> failed,
+            List<String> skipped,
+            Optional<Throwable> fatalError) {}
 
-    PlanExecutor(List<PlannedStep> steps, boolean teardown, StepRunner runner, int parallelism, StopSignal stopSignal, EventListener listener) {
+    PlanExecutor(
+            List<PlannedStep> steps,
+            boolean teardown,
+            StepRunner runner,
+            int parallelism,
+            StopSignal stopSignal,
+            EventListener listener) {
         this.steps = steps;
         this.teardown = teardown;
         this.runner = runner;
@@ -123,7 +132,8 @@ final class PlanExecutor {
     }
 
     private Optional<PlannedStep> takeNext() {
-        Optional<PlannedStep> next = stopSignal.requestCount() == 0 && fatalError.isEmpty() ? ready.take() : Optional.empty();
+        Optional<PlannedStep> next =
+                stopSignal.requestCount() == 0 && fatalError.isEmpty() ? ready.take() : Optional.empty();
         while (next.isPresent() && next.get().step().isDisruptive() && !failed.isEmpty() && !teardown) {
             ready.release(next.get());
             next = ready.take();

@@ -63,12 +63,14 @@ public final class RecoverOperation {
             throws InterruptedException {
         Ownership ownership = new Ownership(
                 topology.name(), lineage.or(() -> salvaged.map(State::lineage)).orElse(""));
-        List<OwnedResource> listed = listOwned(new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()), false);
+        List<OwnedResource> listed =
+                listOwned(new RefreshView(context, ownership, new ResourceOutputs(), new TreeMap<>()), false);
         State initial = salvaged.filter(state -> !isPlaceholder(state, lineage, listed))
                 .orElseGet(() -> emptyState(topology, lineage.orElseGet(() -> inferLineage(listed))));
         State withListed = adoptListed(listed, initial);
         Result refresh = new Refresher(context).refresh(withListed, topology.resources(), topology.name());
-        RefreshView view = new RefreshView(context, withListed.ownership(topology.name()), refresh.outputs(), refresh.observed());
+        RefreshView view =
+                new RefreshView(context, withListed.ownership(topology.name()), refresh.outputs(), refresh.observed());
         State withDesired = adoptObserved(refresh, topology, withListed, view);
         State all = adoptListed(listOwned(view, true), withDesired);
         initial.resources().keySet().forEach(address -> reportIfMissing(address, observedState(refresh, address)));
@@ -100,8 +102,10 @@ public final class RecoverOperation {
         }
         String reason = lineages.isEmpty()
                 ? "The lineage of the lost state is unknown, because skep found no resources labeled with this topology's name."
-                : "Resources from several states are labeled with this topology's name. Their lineages are: " + String.join(", ", lineages) + ".";
-        throw new UserError(reason + " Nothing was changed. Find the lineage in the " + Ownership.LINEAGE_LABEL + " label of a resource that skep created, then run: skep recover -lineage LINEAGE");
+                : "Resources from several states are labeled with this topology's name. Their lineages are: "
+                        + String.join(", ", lineages) + ".";
+        throw new UserError(reason + " Nothing was changed. Find the lineage in the " + Ownership.LINEAGE_LABEL
+                + " label of a resource that skep created, then run: skep recover -lineage LINEAGE");
     }
 
     /**
@@ -118,7 +122,8 @@ public final class RecoverOperation {
                     all.addAll(partial.found());
                 }
                 if (reportFailures) {
-                    findings.add("Cannot list all resources of type " + type.kind() + ", so there may be more: " + e.getMessage());
+                    findings.add("Cannot list all resources of type " + type.kind() + ", so there may be more: "
+                            + e.getMessage());
                 }
             }
         }
@@ -129,8 +134,8 @@ public final class RecoverOperation {
         State result = state;
         for (OwnedResource owned : listed) {
             if (!owned.owner().lineage().equals(state.lineage())) {
-                findings.add(
-                        owned.address() + " (lineage " + owned.owner().lineage() + ") belongs to another state with the same topology name and was not adopted.");
+                findings.add(owned.address() + " (lineage " + owned.owner().lineage()
+                        + ") belongs to another state with the same topology name and was not adopted.");
             } else if (result.resource(owned.address()).isEmpty()) {
                 adopted.add(owned.address());
                 result = result.with(partiallyCreated(owned.address(), owned.spec(), owned.outputs(), new TreeSet<>()));
@@ -161,7 +166,8 @@ public final class RecoverOperation {
                 case Observed.Unreachable(String reason) ->
                     findings.add(
                             address + " is unreachable, so skep cannot determine whether it exists: " + reason + ".");
-                case Observed.Foreign(String reason) -> findings.add(address + " exists but is not managed by this state: " + reason + ".");
+                case Observed.Foreign(String reason) ->
+                    findings.add(address + " exists but is not managed by this state: " + reason + ".");
                 case Observed.Absent _ ->
                     findings.add(address
                             + (adopted.contains(address)
@@ -179,11 +185,13 @@ public final class RecoverOperation {
             case Observed.Unreachable(String reason) ->
                 findings.add(address + " is in the state but is unreachable: " + reason + ".");
             case Observed.Foreign(String reason) ->
-                findings.add(address + " is in the state, but the existing resource is not managed by this state: " + reason + ".");
+                findings.add(address + " is in the state, but the existing resource is not managed by this state: "
+                        + reason + ".");
         }
     }
 
-    private static ResourceState partiallyCreated(Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
+    private static ResourceState partiallyCreated(
+            Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
         return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.MAKING, 0);
     }
 

@@ -45,9 +45,12 @@ final class StalePlanCheck {
     /** Checks the state's lineage and serial. Needs no refresh. */
     void check(State state) {
         if (!state.lineage().equals(plan.lineage())) {
-            throw new StalePlanException("The plan was created for a different state than the one in this directory." + " Run `skep plan` in the directory that you want to apply to.");
+            throw new StalePlanException("The plan was created for a different state than the one in this directory."
+                    + " Run `skep plan` in the directory that you want to apply to.");
         } else if (state.serial() != plan.serial()) {
-            throw new StalePlanException("The plan is stale: it was created at state serial " + plan.serial() + ", but another apply has since advanced the serial to " + state.serial() + ". Run `skep plan` again.");
+            throw new StalePlanException("The plan is stale: it was created at state serial " + plan.serial()
+                    + ", but another apply has since advanced the serial to " + state.serial()
+                    + ". Run `skep plan` again.");
         }
     }
 
@@ -66,7 +69,8 @@ final class StalePlanCheck {
             if (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign)) {
                 return;
             }
-            ResourceState assumed = plan.metadata().refreshSkipped() ? state.resources().get(address) : null;
+            ResourceState assumed =
+                    plan.metadata().refreshSkipped() ? state.resources().get(address) : null;
             boolean unchanged = assumed == null
                     ? matches(address, fingerprint, maskedObservation(address, state, observed))
                     : matchesStored(assumed, maskedObservation(address, state, observed));
@@ -76,7 +80,9 @@ final class StalePlanCheck {
         });
         if (!changed.isEmpty()) {
             String suffix = changed.size() > MAX_LISTED ? " and " + (changed.size() - MAX_LISTED) + " more" : "";
-            throw new StalePlanException("The plan is stale: " + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix + " changed after it was created. Nothing was applied. Run `skep plan` again.");
+            throw new StalePlanException("The plan is stale: "
+                    + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix
+                    + " changed after it was created. Nothing was applied. Run `skep plan` again.");
         }
     }
 
@@ -111,7 +117,8 @@ final class StalePlanCheck {
     void check(DeferredValues deferredValues) {
         for (Resource resource : plan.desired().values()) {
             if (!hasSameSecrets(resource.spec(), deferredValues)) {
-                throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address() + " changed after the plan was created. Run `skep plan` again.");
+                throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address()
+                        + " changed after the plan was created. Run `skep plan` again.");
             }
         }
     }
@@ -120,7 +127,8 @@ final class StalePlanCheck {
         return switch (value) {
             case Masked(String digest, var _) ->
                 digests.of(deferredValues.reveal(value)).equals(digest);
-            case Entries(var entries) -> entries.values().stream().allMatch(element -> hasSameSecrets(element, deferredValues));
+            case Entries(var entries) ->
+                entries.values().stream().allMatch(element -> hasSameSecrets(element, deferredValues));
             case Items(var items) -> items.stream().allMatch(element -> hasSameSecrets(element, deferredValues));
             case Value.Text _,
                     Value.Numeric _,

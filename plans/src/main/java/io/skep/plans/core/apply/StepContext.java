@@ -99,7 +99,8 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
     }
 
     @Override
-    public Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+    public Optional<RegistryCredentials> registryCredentials(String server)
+            throws RemoteException, InterruptedException {
         Optional<RegistryCredentials> credentials = view.registryCredentials(server);
         credentials.ifPresent(found -> {
             redactor.register(Values.text(found.revealPassword()));

@@ -60,7 +60,11 @@ final class StepRunner {
          * @param convergenceOutcome the outcome identifier, if every request was sent but the cluster did not reach the desired state
          * @param shortage the capacity that the cloud provider ran out of, if that caused the failure
          */
-        record Failed(PlannedStep step, String error, Optional<String> convergenceOutcome, Optional<CapacityShortage> shortage)
+        record Failed(
+                PlannedStep step,
+                String error,
+                Optional<String> convergenceOutcome,
+                Optional<CapacityShortage> shortage)
                 implements Outcome {}
 
         /** The step was interrupted and may or may not have taken effect. */
@@ -105,7 +109,9 @@ final class StepRunner {
         } catch (JournalWriter.WriteException journalFailure) {
             return new Outcome.JournalFailed(planned, causeOf(journalFailure));
         } catch (RemoteException e) {
-            return e.open() ? failWithoutJournaling(planned, start, e) : recordFailure(planned, FailureMessage.of(e), start, e);
+            return e.open()
+                    ? failWithoutJournaling(planned, start, e)
+                    : recordFailure(planned, FailureMessage.of(e), start, e);
         } catch (UserError e) {
             return recordFailure(planned, FailureMessage.of(e), start, e);
         } catch (RuntimeException bug) {
@@ -155,7 +161,8 @@ final class StepRunner {
                 if (!e.retryable() || backoff.isExhausted()) {
                     throw e;
                 }
-                context.progress("attempt " + backoff.attempt() + " of " + RETRY_POLICY.maxAttempts() + " failed: " + FailureMessage.of(e));
+                context.progress("attempt " + backoff.attempt() + " of " + RETRY_POLICY.maxAttempts() + " failed: "
+                        + FailureMessage.of(e));
             }
             stopSignal.runInterruptibly(backoff::awaitNext);
         }
@@ -186,7 +193,8 @@ final class StepRunner {
         }
         emit(new Event.StepCompleted(planned.id(), planned.step(), elapsedSince(start)));
         if (planned.completesChange()) {
-            emit(new Event.ChangeCompleted(address, journalEntries.change(planned).symbol()));
+            emit(new Event.ChangeCompleted(
+                    address, journalEntries.change(planned).symbol()));
         }
     }
 
@@ -214,8 +222,12 @@ final class StepRunner {
         return new Outcome.Failed(
                 planned,
                 error,
-                cause instanceof ConvergenceException notConverged ? Optional.of(notConverged.outcome()) : Optional.empty(),
-                cause instanceof CapacityException outOfCapacity ? Optional.of(outOfCapacity.shortage()) : Optional.empty());
+                cause instanceof ConvergenceException notConverged
+                        ? Optional.of(notConverged.outcome())
+                        : Optional.empty(),
+                cause instanceof CapacityException outOfCapacity
+                        ? Optional.of(outOfCapacity.shortage())
+                        : Optional.empty());
     }
 
     /**
@@ -223,8 +235,9 @@ final class StepRunner {
      * every new operation.
      */
     private String detachedId(PlannedStep planned) {
-        long since =
-                journal.resourceState(planned.step().address()).map(ResourceState::pendingSerial).orElse(0L);
+        long since = journal.resourceState(planned.step().address())
+                .map(ResourceState::pendingSerial)
+                .orElse(0L);
         String stepType = view.context().types().nameOf(planned.step()).orElse("note");
         String identity = since + "\n" + view.ownership().lineage() + "\n" + json.toJson(planned.step());
         String digest = Sha256.hex(identity.getBytes(StandardCharsets.UTF_8)).substring(0, ID_LENGTH);

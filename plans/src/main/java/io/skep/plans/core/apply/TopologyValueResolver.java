@@ -23,7 +23,8 @@ public final class TopologyValueResolver implements ValueResolver {
     private final Supplier<SortedMap<String, Value>> variableLoader;
     private Optional<Map<String, Value>> variables = Optional.empty();
 
-    public TopologyValueResolver(Path directory, Map<String, String> environment, Supplier<SortedMap<String, Value>> variableLoader) {
+    public TopologyValueResolver(
+            Path directory, Map<String, String> environment, Supplier<SortedMap<String, Value>> variableLoader) {
         this.functions = Functions.in(directory, new LocalEnvironment(environment, directory));
         this.variableLoader = variableLoader;
     }

@@ -1,15 +1,10 @@
 package io.skep.plans.core.config;
 
-
-
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * The settings of a topology's {@code skep { state { ... } }} block. They are known before the state is read.
@@ -22,7 +17,6 @@ import java.util.regex.Pattern;
 public record StateSettings(
         String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption, Name name) {
     public static final String DEFAULT_WORKSPACE = "default";
-
 
     /** Creates the settings of a topology that declares its name. */
     public StateSettings(String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption) {
@@ -38,8 +32,7 @@ public record StateSettings(
 
     /** Returns these settings for a topology with the given name. */
     public StateSettings withName(Name newName) {
-        return new StateSettings(
-                nameInWorkspace(newName.text(), workspace), workspace, backend, encryption, newName);
+        return new StateSettings(nameInWorkspace(newName.text(), workspace), workspace, backend, encryption, newName);
     }
 
     /** Returns these settings for a topology whose full name, with the workspace's suffix, is known from a saved plan. */
@@ -49,7 +42,8 @@ public record StateSettings(
 
     /** Returns the settings of the same topology in another workspace. */
     public StateSettings inWorkspace(String otherWorkspace) {
-        return new StateSettings(nameInWorkspace(name.text(), otherWorkspace), otherWorkspace, backend, encryption, name);
+        return new StateSettings(
+                nameInWorkspace(name.text(), otherWorkspace), otherWorkspace, backend, encryption, name);
     }
 
     private static String withoutSuffix(String topology, String workspace) {

@@ -32,7 +32,8 @@ public record UnsetVariable(String name, SourceRange declaration) {
 
     /** Returns an input that sets this variable to an unknown value. */
     public VariableInput toUnknownInput() {
-        return new VariableInput.Computed(name, new Later(new Source("var." + name, Entries.NONE), new TreeSet<>()), declaration);
+        return new VariableInput.Computed(
+                name, new Later(new Source("var." + name, Entries.NONE), new TreeSet<>()), declaration);
     }
 
     public Diagnostic toWarning() {

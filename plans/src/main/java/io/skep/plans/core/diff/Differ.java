@@ -72,7 +72,8 @@ public final class Differ {
         }
     }
 
-    private void diffAttributes(String path, Schema schema, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+    private void diffAttributes(
+            String path, Schema schema, Sides sides, boolean forcesReplacement, List<Difference> differences) {
         for (String key : sides.managedKeys()) {
             String childPath = path.isEmpty() ? key : path + "." + key;
             schema.block(key)
@@ -83,14 +84,21 @@ public final class Differ {
     }
 
     private void diffAttribute(
-            String path, Schema schema, String key, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+            String path,
+            Schema schema,
+            String key,
+            Sides sides,
+            boolean forcesReplacement,
+            List<Difference> differences) {
         schema.attribute(key)
                 .ifPresentOrElse(
-                        attribute -> diffValue(path, attribute.type(), sides, forcesReplacement || attribute.replaces(), differences),
+                        attribute -> diffValue(
+                                path, attribute.type(), sides, forcesReplacement || attribute.replaces(), differences),
                         () -> diffValue(path, new Type.Anything(), sides, forcesReplacement, differences));
     }
 
-    private void diffBlock(String path, Nested block, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+    private void diffBlock(
+            String path, Nested block, Sides sides, boolean forcesReplacement, List<Difference> differences) {
         if (!block.labelled().isEmpty()) {
             for (String label : sides.managedKeys()) {
                 Schema inner = block.labelled().schema(label).orElse(Schema.EMPTY);
@@ -100,7 +108,8 @@ public final class Differ {
             diffAttributes(path, block.schema(), sides, forcesReplacement, differences);
         } else if (size(sides.desired) == size(sides.observed)) {
             for (int index = 0; index < size(sides.desired); index++) {
-                diffAttributes(path + "[" + index + "]", block.schema(), sides.at(index), forcesReplacement, differences);
+                diffAttributes(
+                        path + "[" + index + "]", block.schema(), sides.at(index), forcesReplacement, differences);
             }
         } else if (!(sides.desired instanceof Nothing) || !isAbsent(sides.stored)) {
             List<Attribute> inner = block.schema().attributes();
@@ -109,7 +118,8 @@ public final class Differ {
         }
     }
 
-    private void diffValue(String path, Type type, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+    private void diffValue(
+            String path, Type type, Sides sides, boolean forcesReplacement, List<Difference> differences) {
         if (sides.desired instanceof Nothing && isAbsent(sides.stored)) {
             return;
         }

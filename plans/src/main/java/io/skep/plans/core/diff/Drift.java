@@ -45,10 +45,7 @@ public final class Drift {
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> {
                 List<Difference> differences =
-                        inputs
-                                .differ()
-                                .differences(inputs.types().of(address).schema(), spec, spec, values)
-                                .stream()
+                        inputs.differ().differences(inputs.types().of(address).schema(), spec, spec, values).stream()
                                 .map(difference -> reverse(difference))
                                 .toList();
                 yield differences.isEmpty()

@@ -57,7 +57,8 @@ public final class IgnoreChanges {
         String key = keyOf(path.getFirst());
         if (path.size() == 1) {
             Value storedValue = stored.get(key);
-            boolean secret = SecretMasking.containsSecret(storedValue) || SecretMasking.containsSecret(desired.get(key));
+            boolean secret =
+                    SecretMasking.containsSecret(storedValue) || SecretMasking.containsSecret(desired.get(key));
             Value result = secret ? storedValue : observed.get(key);
             return desired.with(key, result);
         }

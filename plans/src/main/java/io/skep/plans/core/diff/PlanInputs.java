@@ -97,8 +97,8 @@ public record PlanInputs(
         desired.forEach((address, resource) -> dependencies.put(address, resource.dependencies()));
         directives.lifecycles().forEach((address, lifecycle) -> {
             if (dependencies.containsKey(address) && !lifecycle.triggers().isEmpty()) {
-                TreeSet<Address> withTriggers =
-                        new TreeSet<>(desired(address).map(Resource::dependencies).orElseGet(TreeSet::new));
+                TreeSet<Address> withTriggers = new TreeSet<>(
+                        desired(address).map(Resource::dependencies).orElseGet(TreeSet::new));
                 lifecycle.triggers().forEach(trigger -> withTriggers.add(trigger.address()));
                 dependencies.put(address, withTriggers);
             }

@@ -51,10 +51,12 @@ final class ValueEquality {
     }
 
     private boolean itemsEqual(Type type, List<Value> desired, Value observed) {
-        if (!(observed instanceof Items || observed instanceof Unique) || asList(observed).size() != desired.size()) {
+        if (!(observed instanceof Items || observed instanceof Unique)
+                || asList(observed).size() != desired.size()) {
             return false;
         }
-        boolean ordered = observed instanceof Items && !(type instanceof Type.ListOf(var _, boolean orderMatters) && !orderMatters);
+        boolean ordered = observed instanceof Items
+                && !(type instanceof Type.ListOf(var _, boolean orderMatters) && !orderMatters);
         Type element = type instanceof Type.ListOf(Type inner, var _) ? inner : new Type.Anything();
         List<Value> unmatched = new ArrayList<>(asList(observed));
         for (Value item : desired) {

@@ -40,7 +40,8 @@ final class AesGcm {
     static byte[] encrypt(SecretKey key, byte[] plaintext, String associatedData) {
         byte[] nonce = randomBytes(NONCE_BYTES);
         try {
-            byte[] ciphertext = newCipher(Cipher.ENCRYPT_MODE, key, nonce, associatedData).doFinal(plaintext);
+            byte[] ciphertext =
+                    newCipher(Cipher.ENCRYPT_MODE, key, nonce, associatedData).doFinal(plaintext);
             byte[] message = Arrays.copyOf(nonce, NONCE_BYTES + ciphertext.length);
             System.arraycopy(ciphertext, 0, message, NONCE_BYTES, ciphertext.length);
             return message;

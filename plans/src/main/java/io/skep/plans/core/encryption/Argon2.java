@@ -55,7 +55,8 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
                 && isInRange(parameters.passes, 1, MAX_PASSES)
                 && isInRange(parameters.lanes, 1, MAX_LANES);
         if (!supported) {
-            throw new UserError("It uses unsupported key derivation parameters: " + description + ". Either a newer version of skep wrote it, or it was modified.");
+            throw new UserError("It uses unsupported key derivation parameters: " + description
+                    + ". Either a newer version of skep wrote it, or it was modified.");
         }
         parameters.saltBytes();
         return parameters;

@@ -35,7 +35,9 @@ public final class EncryptedLines {
             text.append(envelope.get().header()).append('\n');
         }
         EncryptionEnvelope currentEnvelope = envelope.get();
-        lines.lines().forEach(line -> text.append(currentEnvelope.encrypt(++recordCount, line)).append('\n'));
+        lines.lines()
+                .forEach(line -> text.append(currentEnvelope.encrypt(++recordCount, line))
+                        .append('\n'));
         return text.toString();
     }
 

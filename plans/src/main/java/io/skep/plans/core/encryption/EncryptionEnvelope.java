@@ -45,10 +45,11 @@ public final class EncryptionEnvelope {
      * @throws UserError naming the file, if the record was modified or moved
      */
     public String decrypt(long number, String line, String file) {
-        Optional<byte[]> plaintext = Base64Decoder.decode(line).flatMap(bytes -> AesGcm.decrypt(dataKey, bytes, associatedData(number)));
+        Optional<byte[]> plaintext =
+                Base64Decoder.decode(line).flatMap(bytes -> AesGcm.decrypt(dataKey, bytes, associatedData(number)));
         return new String(
-                plaintext.orElseThrow(() ->
-                        new UserError(file + " was modified without the encryption key: record " + number + " was changed or moved. Nothing was changed. Restore the file from a backup.")),
+                plaintext.orElseThrow(() -> new UserError(file + " was modified without the encryption key: record "
+                        + number + " was changed or moved. Nothing was changed. Restore the file from a backup.")),
                 StandardCharsets.UTF_8);
     }
 

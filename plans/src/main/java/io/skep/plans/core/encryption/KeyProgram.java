@@ -85,7 +85,8 @@ public final class KeyProgram implements KeySource {
         JsonNode response = exchange(newRequest("new"));
         JsonNode handle = response.path("handle");
         if (handle.isMissingNode() || handle.toString().length() > MAX_HANDLE_LENGTH) {
-            throw failure("its response has no \"handle\", or the handle is longer than " + MAX_HANDLE_LENGTH + " characters");
+            throw failure("its response has no \"handle\", or the handle is longer than " + MAX_HANDLE_LENGTH
+                    + " characters");
         }
         ObjectNode description = JsonNodeFactory.instance.objectNode();
         description.set(KIND, handle);
@@ -137,8 +138,7 @@ public final class KeyProgram implements KeySource {
         try {
             return new ProcessBuilder(command).directory(directory.toFile()).start();
         } catch (IOException e) {
-            throw new UserError(
-                    "Cannot start the key program " + command.getFirst() + ": " + e.getMessage(), e);
+            throw new UserError("Cannot start the key program " + command.getFirst() + ": " + e.getMessage(), e);
         }
     }
 

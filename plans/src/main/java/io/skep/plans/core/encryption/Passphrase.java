@@ -35,7 +35,8 @@ public final class Passphrase implements KeySource {
 
     Passphrase(String passphrase, Supplier<Argon2> newParameters) {
         if (!isLongEnough(passphrase)) {
-            throw new UserError("The state passphrase is too short: it must have at least " + MIN_LENGTH + " characters. Run `openssl rand -base64 24` to generate one.");
+            throw new UserError("The state passphrase is too short: it must have at least " + MIN_LENGTH
+                    + " characters. Run `openssl rand -base64 24` to generate one.");
         }
         this.passphrase = passphrase.getBytes(StandardCharsets.UTF_8);
         this.newParameters = newParameters;

@@ -64,7 +64,8 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         header.put("serial", context.serial());
         header.set("key", wrapping.description());
         byte[] dataKey = AesGcm.randomBytes(AesGcm.KEY_BYTES);
-        String wrappedDataKey = Base64.getEncoder().encodeToString(AesGcm.encrypt(wrapping.key(), dataKey, header.toString()));
+        String wrappedDataKey =
+                Base64.getEncoder().encodeToString(AesGcm.encrypt(wrapping.key(), dataKey, header.toString()));
         header.put("data_key", wrappedDataKey);
         return new EncryptionEnvelope(header.toString(), context, AesGcm.key(dataKey));
     }
@@ -80,11 +81,14 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
                 fields.path("kind").asString(""),
                 fields.path("lineage").asString(""),
                 fields.path("serial").asLong(0));
-        byte[] wrappedDataKey = Base64Decoder.decode(fields.path("data_key").asString("")).orElse(new byte[0]);
+        byte[] wrappedDataKey =
+                Base64Decoder.decode(fields.path("data_key").asString("")).orElse(new byte[0]);
         String associatedData = fields.without("data_key").toString();
         List<KeySource> sources = keySources();
         if (sources.isEmpty()) {
-            throw new UserError(file + " is encrypted. Set SKEP_STATE_PASSPHRASE to its passphrase, or configure its key in" + " the topology: skep { state { encryption { ... } } }.");
+            throw new UserError(
+                    file + " is encrypted. Set SKEP_STATE_PASSPHRASE to its passphrase, or configure its key in"
+                            + " the topology: skep { state { encryption { ... } } }.");
         }
         for (KeySource source : sources) {
             Optional<SecretKey> wrapping = wrappingKey(source, fields.path("key"), file);
@@ -93,7 +97,9 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
                 return new EncryptionEnvelope(header, context, AesGcm.key(dataKey.get()));
             }
         }
-        throw new UserError("No configured key decrypts " + file + ": it was encrypted with another key, or its first line" + " was modified. Nothing was changed. If the key was rotated, add the old one in a fallback block.");
+        throw new UserError(
+                "No configured key decrypts " + file + ": it was encrypted with another key, or its first line"
+                        + " was modified. Nothing was changed. If the key was rotated, add the old one in a fallback block.");
     }
 
     /** Returns the stored form of a document, which is the document itself if there is no key. */
@@ -124,8 +130,7 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         }
         EncryptionEnvelope envelope = envelope(lines.get(0), file);
         if (!envelope.context().kind().equals(kind)) {
-            throw new UserError(
-                    file + " is a " + envelope.context().kind() + " file, not a " + kind + " file.");
+            throw new UserError(file + " is a " + envelope.context().kind() + " file, not a " + kind + " file.");
         }
         return envelope.decrypt(1, lines.get(1), file).getBytes(StandardCharsets.UTF_8);
     }
@@ -134,7 +139,10 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
     void requirePlaintextAllowed(String kind, String file) {
         if (!allowsPlaintext) {
             throw new UserError(
-                    file + " is not encrypted, although a key is configured. It may have been tampered with. " + (kind.equals("plan") ? "Run `skep plan` again with the key." : "If you trust it and it was never encrypted, run `skep state rekey`."));
+                    file + " is not encrypted, although a key is configured. It may have been tampered with. "
+                            + (kind.equals("plan")
+                                    ? "Run `skep plan` again with the key."
+                                    : "If you trust it and it was never encrypted, run `skep state rekey`."));
         }
     }
 
@@ -157,7 +165,8 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
             if (EnvelopeJson.parse(header) instanceof ObjectNode fields) {
                 int format = fields.path("sealed").asInt(0);
                 if (format > FORMAT) {
-                    throw new UserError(file + " was encrypted by a newer skep (format " + format + "; this version supports " + FORMAT + "). Upgrade skep.");
+                    throw new UserError(file + " was encrypted by a newer skep (format " + format
+                            + "; this version supports " + FORMAT + "). Upgrade skep.");
                 }
                 return fields;
             }

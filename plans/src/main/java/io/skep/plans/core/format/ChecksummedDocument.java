@@ -54,7 +54,8 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
         JsonNode document = parse(bytes, file, json);
         int format = readFormatVersion(document, file);
         JsonNode body = document.path(contentKey);
-        if (!document.path("checksum").asString("").equals(checksum(format, json.toJson(body))) || document.size() != 3) {
+        if (!document.path("checksum").asString("").equals(checksum(format, json.toJson(body)))
+                || document.size() != 3) {
             throw damagedError(file, "its checksum does not match its content");
         }
         try {
@@ -73,7 +74,8 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
         if (!format.isIntegralNumber() || !format.canConvertToInt() || format.intValue() < 1) {
             throw damagedError(file, "it has no format_version");
         } else if (format.intValue() > version()) {
-            throw new NewerFormatException(file + " was written by a newer skep (format " + format.intValue() + "; this version supports " + version() + "). Nothing was changed. Upgrade skep.");
+            throw new NewerFormatException(file + " was written by a newer skep (format " + format.intValue()
+                    + "; this version supports " + version() + "). Nothing was changed. Upgrade skep.");
         }
         return format.intValue();
     }

@@ -33,7 +33,9 @@ public final class SecretDigest {
 
     /** Returns the hex digest of a value. For a secret that was read from a file, this is the stored digest. */
     public String of(Value value) {
-        return value instanceof Masked masked ? masked.digest() : deriveCached(CanonicalText.withPlaintextSecrets(value));
+        return value instanceof Masked masked
+                ? masked.digest()
+                : deriveCached(CanonicalText.withPlaintextSecrets(value));
     }
 
     /**

@@ -76,7 +76,8 @@ public final class StoredJson {
                 .addMixIn(Change.class, TypeNameMixIn.class)
                 .addMixIn(JournalEntry.class, TypeNameMixIn.class)
                 .registerSubtypes(namedTypes(stepClasses))
-                .changeDefaultVisibility(visibility -> visibility.withFieldVisibility(Visibility.ANY)
+                .changeDefaultVisibility(visibility -> visibility
+                        .withFieldVisibility(Visibility.ANY)
                         .withGetterVisibility(Visibility.NONE)
                         .withIsGetterVisibility(Visibility.NONE))
                 .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)

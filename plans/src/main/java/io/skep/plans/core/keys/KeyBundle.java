@@ -31,7 +31,8 @@ public record KeyBundle(String lineage, SortedMap<String, String> files) {
         if (!encryption.isEnabled()) {
             throw new IllegalStateException("keys are never stored unencrypted");
         }
-        return encryption.encrypt(new EncryptionContext(DOCUMENT.contentKey(), lineage, 0), DOCUMENT.write(this, json()));
+        return encryption.encrypt(
+                new EncryptionContext(DOCUMENT.contentKey(), lineage, 0), DOCUMENT.write(this, json()));
     }
 
     /** Decrypts a bundle. Fails with {@link UserError} if it is damaged, unencrypted, or encrypted with another key. */

@@ -141,7 +141,9 @@ public record KeyDirectory(Path path) {
             throw failure("delete", file, e);
         }
         Path directory = file.getParent();
-        if (directory != null && !directory.equals(path) && listChildren(directory).isEmpty()) {
+        if (directory != null
+                && !directory.equals(path)
+                && listChildren(directory).isEmpty()) {
             delete(directory);
         }
     }

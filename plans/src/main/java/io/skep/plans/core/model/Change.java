@@ -86,7 +86,8 @@ public sealed interface Change {
 
     /** Destroys the resource. {@code reason} explains why to the user. */
     record Delete(Address address, Entries before, String reason) implements Change {
-        /** Saved plans identify the deletion of a deposed instance by this exact text, so it must not change. */ private static final String DEPOSED_REASON = "another was made for it";
+        /** Saved plans identify the deletion of a deposed instance by this exact text, so it must not change. */
+        private static final String DEPOSED_REASON = "another was made for it";
 
         /** Creates the deletion of a deposed instance. */
         public static Delete ofDeposed(Address address, Entries before) {

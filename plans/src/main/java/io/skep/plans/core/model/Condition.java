@@ -13,7 +13,10 @@ import io.skep.plans.text.value.Value.Text;
  * @param message the error message to show if the condition is false
  * @param location the source location of the block
  */
-public record Condition(@JsonProperty("holds") Value value, Value message, @JsonProperty("place") String location) {
+public record Condition(
+        @JsonProperty("holds") Value value,
+        Value message,
+        @JsonProperty("place") String location) {
 
     /** The result of evaluating a condition. */
     public enum Verdict {

@@ -11,4 +11,8 @@ import io.skep.plans.text.value.Value;
  * @param after the new value, or {@link Value#NOTHING} if it will be absent
  * @param forcesReplacement whether the change forces replacement of the resource
  */
-public record Difference(String path, Value before, Value after, @JsonProperty("replaces") boolean forcesReplacement) {}
+public record Difference(
+        String path,
+        Value before,
+        Value after,
+        @JsonProperty("replaces") boolean forcesReplacement) {}

@@ -51,7 +51,8 @@ public record Lifecycle(
      * which only the paths inside that part apply.
      */
     public Lifecycle withIgnored(boolean all, List<List<String>> paths) {
-        return new Lifecycle(preventDestroy, all, paths, createBeforeDestroy, triggers, preconditions, postconditions, location);
+        return new Lifecycle(
+                preventDestroy, all, paths, createBeforeDestroy, triggers, preconditions, postconditions, location);
     }
 
     /** Returns a lifecycle that ignores the given attributes and has no other settings. */

@@ -22,7 +22,8 @@ public interface PlanContext {
 
     /** Formats a resource for a message, with its location if it has one: {@code service.web (main.hcl:7:1)}. */
     default String describe(Address address) {
-        return address + location(address).map(location -> " (" + location + ")").orElse("");
+        return address
+                + location(address).map(location -> " (" + location + ")").orElse("");
     }
 
     /** Returns the observed state of a resource, or {@link Observed.Absent} if it was not refreshed. */

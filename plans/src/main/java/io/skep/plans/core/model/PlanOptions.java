@@ -15,7 +15,12 @@ import java.util.List;
  *     was wrong
  */
 public record PlanOptions(
-        List<String> targets, List<String> excludes, List<String> replaces, Mode mode, boolean forgetUnreachable, boolean refresh) {
+        List<String> targets,
+        List<String> excludes,
+        List<String> replaces,
+        Mode mode,
+        boolean forgetUnreachable,
+        boolean refresh) {
 
     /** The planning mode. */
     public enum Mode {

@@ -14,7 +14,11 @@ import java.util.TreeSet;
  * @param dependencies the resources that must be created before this one and destroyed after it
  * @param location the source location, such as {@code main.hcl:12:1}; empty if the resource has no block of its own
  */
-public record Resource(Address address, Entries spec, @JsonProperty("needs") SortedSet<Address> dependencies, @JsonProperty("place") String location) {
+public record Resource(
+        Address address,
+        Entries spec,
+        @JsonProperty("needs") SortedSet<Address> dependencies,
+        @JsonProperty("place") String location) {
     public Resource {
         dependencies = dependencies.isEmpty()
                 ? Collections.emptySortedSet()

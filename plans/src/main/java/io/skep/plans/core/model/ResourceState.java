@@ -19,13 +19,19 @@ import java.util.TreeSet;
  *     failed. A resumed step uses it to find its detached commands.
  */
 public record ResourceState(
-        Address address, Entries spec, Entries outputs, @JsonProperty("needs") SortedSet<Address> dependencies, @JsonProperty("progress") ResourceStatus status, @JsonProperty("since") long pendingSerial) {
+        Address address,
+        Entries spec,
+        Entries outputs,
+        @JsonProperty("needs") SortedSet<Address> dependencies,
+        @JsonProperty("progress") ResourceStatus status,
+        @JsonProperty("since") long pendingSerial) {
     public ResourceState {
         dependencies = Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }
 
     /** Creates the state of a resource whose change is complete. */
-    public static ResourceState settled(Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
+    public static ResourceState settled(
+            Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
         return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.SETTLED, 0);
     }
 

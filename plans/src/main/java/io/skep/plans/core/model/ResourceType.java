@@ -46,7 +46,8 @@ public interface ResourceType {
      * @param desired the resource, with every value that is already known resolved
      * @param target the target that was read
      */
-    default PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+    default PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
         return PinnedSpec.NONE;
     }
 
@@ -101,7 +102,8 @@ public interface ResourceType {
      *
      * @param id the import ID that the user gave; each type defines its meaning
      */
-    default Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {
+    default Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
         return Optional.empty();
     }
 

@@ -36,7 +36,8 @@ public final class ResourceTypes {
      */
     public ResourceType of(Address address) {
         return find(address.kind())
-                .orElseThrow(() -> new UserError("This version of skep does not support the resource type \"" + address.kind() + "\" of " + address + ". Use the version of skep that wrote the state."));
+                .orElseThrow(() -> new UserError("This version of skep does not support the resource type \""
+                        + address.kind() + "\" of " + address + ". Use the version of skep that wrote the state."));
     }
 
     /** Returns the type for a kind, if there is one. */

@@ -9,7 +9,8 @@ import io.skep.plans.text.value.Value.Entries;
  * The step of a change that needs no remote operation: it only adds the resource to the state or removes it from the
  * state.
  */
-public record StateOnlyStep(Address address, @JsonProperty("forgotten") boolean forget) implements Step {
+public record StateOnlyStep(
+        Address address, @JsonProperty("forgotten") boolean forget) implements Step {
 
     @Override
     public Address target() {

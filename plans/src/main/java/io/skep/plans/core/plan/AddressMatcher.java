@@ -33,9 +33,11 @@ final class AddressMatcher {
             }
             if (!matched) {
                 diagnostics.add(Diagnostic.error(
-                                "Invalid -" + option + " address", "No resource in the topology or the state matches " + text + ".")
+                                "Invalid -" + option + " address",
+                                "No resource in the topology or the state matches " + text + ".")
                         .withHint(
-                                "Use an address such as host.web, host.web[\"a\"] or host.web*, or *.shop_* for the whole stack shop. " + "Run `skep state list` to see the addresses."));
+                                "Use an address such as host.web, host.web[\"a\"] or host.web*, or *.shop_* for the whole stack shop. "
+                                        + "Run `skep state list` to see the addresses."));
             }
         }
         return found;

@@ -87,8 +87,8 @@ final class ChangePlanner {
     /** Returns the desired spec with {@code ignore_changes} applied. */
     private Entries applyIgnoreChanges(Address address, Entries spec) {
         Lifecycle lifecycle = inputs.directives().lifecycle(address);
-        boolean exists = inputs.stored(address).isPresent()
-                || inputs.importId(address).isPresent();
+        boolean exists =
+                inputs.stored(address).isPresent() || inputs.importId(address).isPresent();
         return exists && inputs.observed(address, spec) instanceof Observed.Present(Entries values, var _)
                 ? IgnoreChanges.apply(lifecycle, spec, inputs.storedSpec(address), values)
                 : spec;
@@ -131,9 +131,11 @@ final class ChangePlanner {
                         address,
                         Diagnostic.error(
                                         "Resource already exists",
-                                        address + " (" + resource.location() + ") already exists and is not managed by this state: " + reason + ".")
+                                        address + " (" + resource.location()
+                                                + ") already exists and is not managed by this state: " + reason + ".")
                                 .withHint(
-                                        "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to" + " restore the state. Otherwise, rename it in the topology or remove the existing one."));
+                                        "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to"
+                                                + " restore the state. Otherwise, rename it in the topology or remove the existing one."));
                 yield new Change.NoOp(address);
             }
         };
@@ -152,18 +154,19 @@ final class ChangePlanner {
     private Change rejectImport(Address address, String id, String reason) {
         diagnostics.put(
                 address,
-                Diagnostic.error("Cannot import resource", "Cannot import \"" + id + "\" as " + address + ": " + reason + "."));
+                Diagnostic.error(
+                        "Cannot import resource", "Cannot import \"" + id + "\" as " + address + ": " + reason + "."));
         return new Change.NoOp(address);
     }
 
     private Change planExisting(Address address, Entries spec, Entries values, Resource resource) {
         Lifecycle lifecycle = inputs.directives().lifecycle(address);
-        List<Difference> differences = new ArrayList<>(inputs
-                .differ()
+        List<Difference> differences = new ArrayList<>(inputs.differ()
                 .differences(inputs.types().of(address).schema(), spec, inputs.storedSpec(address), values));
         differences.removeIf(candidate -> IgnoreChanges.isIgnored(lifecycle, candidate));
         boolean forcesReplacement = differences.stream().anyMatch(Difference::forcesReplacement);
-        List<Address> recreatedDependencies = resource.dependencies().stream().filter(recreated::contains).toList();
+        List<Address> recreatedDependencies =
+                resource.dependencies().stream().filter(recreated::contains).toList();
         if (!inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
             recreatedDependencies.forEach(dependency -> differences.add(replacedDependency(dependency)));
         }
@@ -187,7 +190,8 @@ final class ChangePlanner {
         if (inputs.types().of(address).isPartiallyCreated(values)) {
             return new Change.Create(address, spec, true);
         }
-        ResourceStatus defaultStatus = inputs.importId(address).isPresent() ? ResourceStatus.SETTLED : ResourceStatus.MAKING;
+        ResourceStatus defaultStatus =
+                inputs.importId(address).isPresent() ? ResourceStatus.SETTLED : ResourceStatus.MAKING;
         return switch (inputs.stored(address).map(ResourceState::status).orElse(defaultStatus)) {
             case MAKING, REMOVING -> new Change.Create(address, spec, true);
             case CHANGING -> new Change.Update(address, values, spec, differences);
@@ -241,15 +245,19 @@ final class ChangePlanner {
         boolean dependencyChanges = resource.dependencies().stream()
                 .anyMatch(dependency -> unrefreshed.contains(dependency)
                         || !(changes.getOrDefault(dependency, new Change.NoOp(dependency)) instanceof Change.NoOp));
-        boolean dependencyReported = resource.dependencies().stream().anyMatch(dependency -> diagnostics.containsKey(dependency));
-        ResourceStatus status = inputs.stored(address).map(ResourceState::status).orElse(ResourceStatus.MAKING);
+        boolean dependencyReported =
+                resource.dependencies().stream().anyMatch(dependency -> diagnostics.containsKey(dependency));
+        ResourceStatus status =
+                inputs.stored(address).map(ResourceState::status).orElse(ResourceStatus.MAKING);
         // A resource that was never fully created may be on a host that is still booting. Its steps wait for the host
         // and report it if it never responds.
         if (!dependencyChanges && status != ResourceStatus.MAKING) {
             if (!dependencyReported) {
                 diagnostics.put(address, handleUnreachable(address, reason, resource));
             } else {
-                diagnostics.put(address, Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + "."));
+                diagnostics.put(
+                        address,
+                        Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + "."));
             }
             return new Change.NoOp(address);
         }
@@ -276,11 +284,13 @@ final class ChangePlanner {
 
     private static Diagnostic handleUnreachable(Address address, String reason, Resource resource) {
         return Diagnostic.error("Resource is unreachable", address + " (" + resource.location() + "): " + reason + ".")
-                .withHint("Fix the connection and run `skep plan` again, or remove the resource from the topology to destroy it.");
+                .withHint(
+                        "Fix the connection and run `skep plan` again, or remove the resource from the topology to destroy it.");
     }
 
     private static Diagnostic notRefreshedWarning(Address address, String reason) {
-        String detail = address + " is not reachable yet: " + reason + ". This plan changes one of its dependencies. Run `skep plan` again after applying it.";
+        String detail = address + " is not reachable yet: " + reason
+                + ". This plan changes one of its dependencies. Run `skep plan` again after applying it.";
         return Diagnostic.warning("Resource not refreshed", detail);
     }
 
@@ -295,18 +305,21 @@ final class ChangePlanner {
         if (address.isFormer()) {
             return planDeposed(address, stored);
         }
-        String reason = inputs.options().isDestroy() ? "all resources are being destroyed" : "it is no longer in the topology";
+        String reason =
+                inputs.options().isDestroy() ? "all resources are being destroyed" : "it is no longer in the topology";
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, reason);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String why) -> new Change.Forget(address, "its name now belongs to another resource: " + why);
+            case Observed.Foreign(String why) ->
+                new Change.Forget(address, "its name now belongs to another resource: " + why);
             case Observed.Unreachable(String why) ->
                 inputs.options().forgetUnreachable()
                         ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + why)
                         : new Change.Delete(
                                 address,
                                 stored.spec(),
-                                reason + "; it is currently unreachable: " + why + " (use -forget-unreachable to remove it from the state without destroying it)");
+                                reason + "; it is currently unreachable: " + why
+                                        + " (use -forget-unreachable to remove it from the state without destroying it)");
         };
     }
 
@@ -314,7 +327,8 @@ final class ChangePlanner {
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> Change.Delete.ofDeposed(address, values);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String reason) -> new Change.Forget(address, "its name now belongs to another resource: " + reason);
+            case Observed.Foreign(String reason) ->
+                new Change.Forget(address, "its name now belongs to another resource: " + reason);
             case Observed.Unreachable _ -> Change.Delete.ofDeposed(address, stored.spec());
         };
     }

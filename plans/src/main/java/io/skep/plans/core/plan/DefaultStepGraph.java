@@ -54,7 +54,8 @@ final class DefaultStepGraph implements StepGraph {
     public void orderAfter(Node later, Node earlier) {
         boolean createsCycle = comesAfter(/* later= */ earlier, /* earlier= */ later);
         if (createsCycle || later.equals(earlier)) {
-            throw new IllegalStateException("ordering " + later.id() + " after " + earlier.id() + " would create a cycle");
+            throw new IllegalStateException(
+                    "ordering " + later.id() + " after " + earlier.id() + " would create a cycle");
         }
         addEdgeUnchecked(later, earlier);
     }
@@ -99,7 +100,9 @@ final class DefaultStepGraph implements StepGraph {
     /** Returns the IDs of a step's direct predecessors. */
     SortedSet<String> predecessorsOf(Node node) {
         TreeSet<String> ids = new TreeSet<>();
-        predecessors.get(indexOf(node)).forEach(index -> ids.add(nodes.get(index).id()));
+        predecessors
+                .get(indexOf(node))
+                .forEach(index -> ids.add(nodes.get(index).id()));
         return ids;
     }
 

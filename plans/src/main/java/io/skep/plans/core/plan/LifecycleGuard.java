@@ -17,7 +17,8 @@ record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues d
     Optional<Diagnostic> check(Change change) {
         return switch (change) {
             case Change.Delete delete -> checkPreventDestroy(delete.address());
-            case Change.Replace replace -> checkPreventDestroy(replace.address()).or(() -> checkCreateBeforeDestroy(replace));
+            case Change.Replace replace ->
+                checkPreventDestroy(replace.address()).or(() -> checkCreateBeforeDestroy(replace));
             case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> Optional.empty();
         };
     }
@@ -30,12 +31,14 @@ record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues d
             case HOLDS ->
                 Optional.of(Diagnostic.error(
                                 "Resource cannot be destroyed",
-                                "This plan would destroy " + address + ", but its lifecycle block (" + lifecycle.location() + ") sets prevent_destroy.")
+                                "This plan would destroy " + address + ", but its lifecycle block ("
+                                        + lifecycle.location() + ") sets prevent_destroy.")
                         .withHint("Leave the resource out of this plan with -exclude, or remove prevent_destroy."));
             case UNKNOWN ->
                 Optional.of(Diagnostic.error(
                         "Unknown prevent_destroy value",
-                        "This plan would destroy " + address + ", but the value of prevent_destroy (" + lifecycle.location() + ") is known only after apply."));
+                        "This plan would destroy " + address + ", but the value of prevent_destroy ("
+                                + lifecycle.location() + ") is known only after apply."));
         };
     }
 

@@ -64,12 +64,15 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 if (renamesParts(move)) {
                     addError(
                             "Cannot move resource",
-                            move.from() + " (" + move.location() + ") is not a resource itself, and its resources are named after it. Moving it to " + move.to() + " would still destroy and recreate them.",
+                            move.from() + " (" + move.location()
+                                    + ") is not a resource itself, and its resources are named after it. Moving it to "
+                                    + move.to() + " would still destroy and recreate them.",
                             "Keep the old name, or remove the moved block if you intend to recreate them.");
                 } else if (isStillDeclared(move)) {
                     addError(
                             "Moved resource is still declared",
-                            move.from() + " is moved to " + move.to() + " (" + move.location() + "), but the topology still declares it.",
+                            move.from() + " is moved to " + move.to() + " (" + move.location()
+                                    + "), but the topology still declares it.",
                             "Rename its block, or remove the moved block.");
                 }
             }
@@ -142,7 +145,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private boolean isStillDeclared(Move move) {
             if (move.from().isModule()) {
                 return topology.resources().keySet().stream()
-                        .anyMatch(candidate -> candidate.moved(move.from(), move.to()).isPresent());
+                        .anyMatch(candidate ->
+                                candidate.moved(move.from(), move.to()).isPresent());
             }
             boolean sameBlock = move.to().block().equals(move.from().block());
             return topology.resources().keySet().stream()
@@ -167,7 +171,10 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 current = next.get();
             }
             String path = visited.stream().map(Address::toString).collect(Collectors.joining(" to "));
-            addError("Cycle in moved blocks", "The moved blocks form a cycle: " + path + " to " + current + ".", "Remove one of these moved blocks.");
+            addError(
+                    "Cycle in moved blocks",
+                    "The moved blocks form a cycle: " + path + " to " + current + ".",
+                    "Remove one of these moved blocks.");
             return start;
         }
 
@@ -185,10 +192,12 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         }
 
         private boolean checkMovable(ResourceState stored, Address destination) {
-            Optional<String> restriction = types.of(destination).moveRestriction(stored.address(), destination, stored.spec());
+            Optional<String> restriction =
+                    types.of(destination).moveRestriction(stored.address(), destination, stored.spec());
             restriction.ifPresent(reason -> addError(
                     "Cannot move resource",
-                    stored.address() + " cannot be moved to " + destination + " without being replaced: " + reason + ".",
+                    stored.address() + " cannot be moved to " + destination + " without being replaced: " + reason
+                            + ".",
                     "Remove the moved block to destroy and recreate the resource, or keep its old name."));
             return restriction.isEmpty();
         }
@@ -196,7 +205,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private void reportOccupied(Address from, Address destination) {
             addError(
                     "Move destination already exists",
-                    from + " cannot be moved to " + destination + ", because the state already has a resource at that address.",
+                    from + " cannot be moved to " + destination
+                            + ", because the state already has a resource at that address.",
                     "Remove the moved block, or remove one of the two resources first.");
         }
 

@@ -53,8 +53,11 @@ final class ObservedOverlay {
         } else if (segments.get(1).isEmpty()) {
             return spec.with(key, observed.get(key));
         }
-        Entries inner =
-                withValue(Values.entriesOf(spec, key), Values.entriesOf(observed, key), segments.subList(1, segments.size()), value);
+        Entries inner = withValue(
+                Values.entriesOf(spec, key),
+                Values.entriesOf(observed, key),
+                segments.subList(1, segments.size()),
+                value);
         return spec.with(key, inner);
     }
 }

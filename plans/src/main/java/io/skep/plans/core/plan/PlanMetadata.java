@@ -40,7 +40,9 @@ public record PlanMetadata(
     }
 
     /** The preconditions and postconditions of a resource. */
-    public record Conditions(@JsonProperty("before") List<Condition> preconditions, @JsonProperty("after") List<Condition> postconditions) {
+    public record Conditions(
+            @JsonProperty("before") List<Condition> preconditions,
+            @JsonProperty("after") List<Condition> postconditions) {
         /** No conditions. */
         public static final Conditions NONE = new Conditions(List.of(), List.of());
 

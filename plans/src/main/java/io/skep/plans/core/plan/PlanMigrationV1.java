@@ -23,7 +23,8 @@ final class PlanMigrationV1 implements FormatMigration {
 
     private static void addReplaceFields(JsonNode change) {
         if (change.path("replace") instanceof ObjectNode replace) {
-            boolean hasOwnCause = StreamSupport.stream(replace.path("differences").spliterator(), false)
+            boolean hasOwnCause = StreamSupport.stream(
+                            replace.path("differences").spliterator(), false)
                     .anyMatch(difference -> difference.path("replaces").asBoolean(false)
                             && !difference.path("path").asString("").equals("needs"));
             replace.put("createFirst", false);

@@ -47,7 +47,8 @@ public final class PlanOperation {
     }
 
     private Result refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
-        boolean usesTopology = options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
+        boolean usesTopology =
+                options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
         State moved = MovedResources.of(topology, state, context.types()).state();
         TreeMap<Address, String> imports = new TreeMap<>();
         if (usesTopology) {

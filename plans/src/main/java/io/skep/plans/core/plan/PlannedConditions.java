@@ -57,12 +57,14 @@ record PlannedConditions(
         });
     }
 
-    private List<Condition> evaluate(String conditionKind, String owner, List<Condition> conditions, Consumer<Diagnostic> onFailure) {
+    private List<Condition> evaluate(
+            String conditionKind, String owner, List<Condition> conditions, Consumer<Diagnostic> onFailure) {
         List<Condition> evaluated = conditions.stream().map(this::resolveKnown).toList();
         evaluated.stream()
                 .filter(condition -> condition.verdict() == Condition.Verdict.FAILS)
-                .forEach(condition -> onFailure.accept(
-                        Diagnostic.error(conditionKind + " failed", owner + " (" + condition.location() + "): " + condition.messageText())));
+                .forEach(condition -> onFailure.accept(Diagnostic.error(
+                        conditionKind + " failed",
+                        owner + " (" + condition.location() + "): " + condition.messageText())));
         return evaluated;
     }
 
@@ -72,8 +74,8 @@ record PlannedConditions(
      * then.
      */
     List<Check> evaluateChecks() {
-        List<Check> checks =
-                new ArrayList<>(directives.checks().stream().map(this::resolveKnown).toList());
+        List<Check> checks = new ArrayList<>(
+                directives.checks().stream().map(this::resolveKnown).toList());
         checks.forEach(check -> CheckResults.failures(check).forEach(diagnostics::add));
         directives.outputs().stream()
                 .map(this::resolveKnown)
@@ -90,10 +92,12 @@ record PlannedConditions(
     }
 
     private Check resolveKnown(Check check) {
-        return new Check(check.name(), check.asserts().stream().map(this::resolveKnown).toList());
+        return new Check(
+                check.name(), check.asserts().stream().map(this::resolveKnown).toList());
     }
 
     private Condition resolveKnown(Condition condition) {
-        return new Condition(resolveKnown.apply(condition.value()), resolveKnown.apply(condition.message()), condition.location());
+        return new Condition(
+                resolveKnown.apply(condition.value()), resolveKnown.apply(condition.message()), condition.location());
     }
 }

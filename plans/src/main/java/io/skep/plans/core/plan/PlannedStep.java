@@ -15,7 +15,12 @@ import java.util.TreeSet;
  * @param completesChange whether this step completes its resource's change
  * @param status the status that is stored for the resource when this step starts
  */
-public record PlannedStep(String id, Step step, @JsonProperty("after") SortedSet<String> predecessors, @JsonProperty("settles") boolean completesChange, @JsonProperty("doing") ResourceStatus status) {
+public record PlannedStep(
+        String id,
+        Step step,
+        @JsonProperty("after") SortedSet<String> predecessors,
+        @JsonProperty("settles") boolean completesChange,
+        @JsonProperty("doing") ResourceStatus status) {
     public PlannedStep {
         predecessors = Collections.unmodifiableSortedSet(new TreeSet<>(predecessors));
     }

@@ -97,7 +97,8 @@ public final class Planner {
         Optional<Plan> plan = options.isStateOnly()
                 ? Optional.of(buildStateOnlyPlan(topology, moves, inputs, selected, diagnostics))
                 : buildPlan(topology, moves, inputs, changes, selected, diagnostics, failedConditions);
-        return new PlanResult(plan.filter(_ -> !diagnostics.hasErrors()), diagnostics, failedConditions, state.outputs());
+        return new PlanResult(
+                plan.filter(_ -> !diagnostics.hasErrors()), diagnostics, failedConditions, state.outputs());
     }
 
     private Optional<Plan> buildPlan(
@@ -117,7 +118,10 @@ public final class Planner {
         List<JournalEntry> deposals = stateUpdates.deposalEntries(changes.changes());
         entries.addAll(deposals);
         PlannedConditions conditions = new PlannedConditions(
-                options.isDestroy() ? Directives.NONE : topology.directives(), changes::resolveKnown, diagnostics, failedConditions);
+                options.isDestroy() ? Directives.NONE : topology.directives(),
+                changes::resolveKnown,
+                diagnostics,
+                failedConditions);
         PlanMetadata metadata = new PlanMetadata(
                 options.mode(),
                 !options.refresh(),
@@ -147,17 +151,23 @@ public final class Planner {
 
     /** Builds a plan that only updates the state. */
     private Plan buildStateOnlyPlan(
-            Topology topology, MovedResources moves, PlanInputs inputs, SortedSet<Address> selected, Diagnostics diagnostics) {
+            Topology topology,
+            MovedResources moves,
+            PlanInputs inputs,
+            SortedSet<Address> selected,
+            Diagnostics diagnostics) {
         boolean refreshOnly = inputs.options().mode() == PlanOptions.Mode.REFRESH_ONLY;
         List<Change> drift = refreshOnly ? Drift.detect(inputs, selected) : List.of();
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(refreshOnly ? stateUpdates.refreshEntries(drift) : stateUpdates.observedImportEntries());
         SortedMap<Address, String> imported = refreshOnly ? new TreeMap<>() : importIds(inputs, selected);
-        PlanMetadata metadata = new PlanMetadata(inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of());
+        PlanMetadata metadata =
+                new PlanMetadata(inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of());
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
-        List<Change> changes = movedOrImported.stream().<Change>map(Change.NoOp::new).toList();
+        List<Change> changes =
+                movedOrImported.stream().<Change>map(Change.NoOp::new).toList();
         TreeSet<Address> stored = new TreeSet<>(inputs.state().resources().keySet());
         stored.addAll(imported.keySet());
         stored.retainAll(selected);
@@ -192,7 +202,8 @@ public final class Planner {
         List<Diagnostic> diagnostics = new ArrayList<>();
         if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.USUAL) {
             diagnostics.add(Diagnostic.error(
-                    "Incompatible -replace option", "-replace recreates a resource, but a destroy, refresh-only or import plan creates nothing."));
+                    "Incompatible -replace option",
+                    "-replace recreates a resource, but a destroy, refresh-only or import plan creates nothing."));
         }
         if (!options.refresh() && options.mode() == PlanOptions.Mode.REFRESH_ONLY) {
             diagnostics.add(Diagnostic.error(
@@ -202,26 +213,34 @@ public final class Planner {
         options.replaces().stream()
                 .filter(text -> topology.resources().keySet().stream().anyMatch(item -> item.isBelow(text)))
                 .forEach(module -> diagnostics.add(Diagnostic.error(
-                                "Cannot replace a module", "-replace accepts only resources, but " + module + " is a module.")
-                        .withHint("Name the resources to replace, or use " + module + ".* for all resources in the module.")));
+                                "Cannot replace a module",
+                                "-replace accepts only resources, but " + module + " is a module.")
+                        .withHint("Name the resources to replace, or use " + module
+                                + ".* for all resources in the module.")));
         topology.directives().removals().stream()
                 .filter(item -> topology.resources().keySet().stream().anyMatch(item.from()::covers))
                 .forEach(item -> diagnostics.add(Diagnostic.error(
                                 "Removed resource is still declared",
-                                item.from() + " is listed in a removed block (" + item.location() + "), but the topology still declares it.")
+                                item.from() + " is listed in a removed block (" + item.location()
+                                        + "), but the topology still declares it.")
                         .withHint("Delete either its block or the removed block.")));
         topology.directives().removals().stream()
                 .filter(item -> !item.destroy() && !item.from().isModule())
                 .filter(item -> types.find(item.from().kind()).isEmpty())
-                .forEach(item -> diagnostics.add(Diagnostic.error(
-                                "Removed block does not refer to a resource",
-                                item.from() + " (" + item.location() + ") is not a resource itself, so the resources that it defines would still be destroyed.")
-                        .withHint("Write a removed block for each of its resources. Run `skep state list` to see them.")));
+                .forEach(
+                        item -> diagnostics.add(
+                                Diagnostic.error(
+                                                "Removed block does not refer to a resource",
+                                                item.from() + " (" + item.location()
+                                                        + ") is not a resource itself, so the resources that it defines would still be destroyed.")
+                                        .withHint(
+                                                "Write a removed block for each of its resources. Run `skep state list` to see them.")));
         topology.directives().imports().forEach((address, item) -> {
             if (!topology.resources().containsKey(address)) {
                 diagnostics.add(Diagnostic.error(
                                 "Import target is not declared",
-                                "Cannot import \"" + item.id() + "\" as " + address + " (" + item.location() + "), because the topology declares no such resource.")
+                                "Cannot import \"" + item.id() + "\" as " + address + " (" + item.location()
+                                        + "), because the topology declares no such resource.")
                         .withHint("Add a block with the resource's desired configuration."));
             }
         });
@@ -263,14 +282,14 @@ public final class Planner {
                 .limit(10)
                 .map(StepGraph.Node::id)
                 .collect(Collectors.joining(", "));
-        return Diagnostic.error(
-                        "Cycle in the order of steps", "These steps can never start: " + blocked + ".")
+        return Diagnostic.error("Cycle in the order of steps", "These steps can never start: " + blocked + ".")
                 .withHint("Split the change into two applies: first remove, then add.");
     }
 
     private SortedMap<Address, String> fingerprints(PlanInputs inputs, SortedSet<Address> selected) {
         TreeMap<Address, String> fingerprints = new TreeMap<>();
-        selected.forEach(address -> fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
+        selected.forEach(
+                address -> fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
         return fingerprints;
     }
 

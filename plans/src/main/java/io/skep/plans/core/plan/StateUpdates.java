@@ -49,7 +49,9 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
     List<JournalEntry> deposalEntries(SortedMap<Address, Change> changes) {
         List<JournalEntry> entries = new ArrayList<>();
         changes.forEach((address, change) -> {
-            if (change instanceof Change.Replace replace && replace.createBeforeDestroy() && selected.contains(address)) {
+            if (change instanceof Change.Replace replace
+                    && replace.createBeforeDestroy()
+                    && selected.contains(address)) {
                 entryIfUntracked(address, replace).ifPresent(entries::add);
                 entries.add(new JournalEntry.Moved(address, inputs.nextDeposedAddress(address)));
             }
@@ -62,12 +64,11 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
      * deposed.
      */
     private Optional<JournalEntry> entryIfUntracked(Address address, Change.Replace replace) {
-        return inputs
-                .desired(address)
+        return inputs.desired(address)
                 .filter(_ -> inputs.stored(address).isEmpty()
                         && inputs.importId(address).isEmpty())
-                .map(resource -> new JournalEntry.Settled(
-                        ResourceState.settled(address, replace.before(), inputs.outputs(address), resource.dependencies())));
+                .map(resource -> new JournalEntry.Settled(ResourceState.settled(
+                        address, replace.before(), inputs.outputs(address), resource.dependencies())));
     }
 
     /** Returns an entry for each import, with its observed values as the spec. */
@@ -78,15 +79,15 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                     && inputs.importId(address).isPresent()
                     && inputs.observed(address) instanceof Observed.Present(Entries values, Entries outputs)) {
                 Entries spec = observedSpec(resource, values);
-                entries.add(new JournalEntry.Settled(ResourceState.settled(address, spec, outputs, resource.dependencies())));
+                entries.add(new JournalEntry.Settled(
+                        ResourceState.settled(address, spec, outputs, resource.dependencies())));
             }
         });
         return entries;
     }
 
     private Entries observedSpec(Resource resource, Entries values) {
-        List<Difference> differences = inputs
-                .differ()
+        List<Difference> differences = inputs.differ()
                 .differences(inputs.types().of(resource.address()).schema(), resource.spec(), Entries.NONE, values);
         return ObservedOverlay.apply(resource.spec(), differences, values, false);
     }

@@ -58,7 +58,8 @@ final class StepGraphBuilder {
         changes.values().forEach(this::addSteps);
         changes.keySet().forEach(this::orderByDependencies);
         changes.keySet().forEach(this::orderDeposed);
-        preparations.forEach(preparation -> link(createOrUpdateSteps.getOrDefault(preparation.dependency(), List.of()), preparation.nodes()));
+        preparations.forEach(preparation ->
+                link(createOrUpdateSteps.getOrDefault(preparation.dependency(), List.of()), preparation.nodes()));
         return graph;
     }
 
@@ -80,7 +81,8 @@ final class StepGraphBuilder {
             case Change.NoOp _ -> {}
             case Change.Create create -> {
                 if (create.resumed() && inputs.observed(address) instanceof Observed.Present(Entries values, var _)) {
-                    addPreparationSteps(new Change.Update(address, values, create.after(), List.of()), ResourceStatus.MAKING);
+                    addPreparationSteps(
+                            new Change.Update(address, values, create.after(), List.of()), ResourceStatus.MAKING);
                 }
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(change), ResourceStatus.MAKING));
             }
@@ -90,23 +92,29 @@ final class StepGraphBuilder {
             }
             case Change.Delete delete
             when address.isFormer() -> {
-                destroySteps.put(address, addChain(address, deposedSteps(address, delete.before()), ResourceStatus.REMOVING));
-                deposedAddresses.computeIfAbsent(address.current(), _ -> new ArrayList<>())
+                destroySteps.put(
+                        address, addChain(address, deposedSteps(address, delete.before()), ResourceStatus.REMOVING));
+                deposedAddresses
+                        .computeIfAbsent(address.current(), _ -> new ArrayList<>())
                         .add(address);
             }
-            case Change.Delete _ -> destroySteps.put(address, addChain(address, stepsFor(change), ResourceStatus.REMOVING));
+            case Change.Delete _ ->
+                destroySteps.put(address, addChain(address, stepsFor(change), ResourceStatus.REMOVING));
             case Change.Forget _ ->
-                destroySteps.put(address, addChain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));
+                destroySteps.put(
+                        address, addChain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));
             case Change.Replace replace
             when replace.createBeforeDestroy() -> {
                 Address deposed = inputs.nextDeposedAddress(address);
                 Change create = new Change.Create(address, replace.after(), false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
-                destroySteps.put(address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
+                destroySteps.put(
+                        address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
             }
             case Change.Replace replace -> {
                 Change delete = new Change.Delete(address, replace.before(), "it is being replaced");
-                destroySteps.put(address, addChain(address, type(address).planSteps(delete, context), ResourceStatus.REMOVING));
+                destroySteps.put(
+                        address, addChain(address, type(address).planSteps(delete, context), ResourceStatus.REMOVING));
                 Change create = new Change.Create(address, replace.after(), false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
             }
@@ -115,10 +123,12 @@ final class StepGraphBuilder {
 
     private void addPreparationSteps(Change.Update change, ResourceStatus status) {
         Address address = change.address();
-        for (Address dependency : inputs.desired(address).map(Resource::dependencies).orElseGet(TreeSet::new)) {
+        for (Address dependency :
+                inputs.desired(address).map(Resource::dependencies).orElseGet(TreeSet::new)) {
             Change dependencyChange = context.change(dependency);
-            List<Step> steps =
-                    dependencyChange instanceof Change.NoOp ? List.of() : type(address).stepsBeforeDependencyChange(change, dependencyChange, context);
+            List<Step> steps = dependencyChange instanceof Change.NoOp
+                    ? List.of()
+                    : type(address).stepsBeforeDependencyChange(change, dependencyChange, context);
             if (!steps.isEmpty()) {
                 preparations.add(new Preparation(dependency, addChain(address, steps, status)));
             }
@@ -131,7 +141,9 @@ final class StepGraphBuilder {
         List<Step> steps = type(current).planSteps(Change.Delete.ofDeposed(current, before), context);
         return steps.isEmpty()
                 ? List.of(new StateOnlyStep(deposed, true))
-                : steps.stream().<Step>map(step -> new DeposedStep(deposed, step)).toList();
+                : steps.stream()
+                        .<Step>map(step -> new DeposedStep(deposed, step))
+                        .toList();
     }
 
     /** Returns the steps of a change, or a single {@link StateOnlyStep} if the type needs none. */
@@ -173,14 +185,17 @@ final class StepGraphBuilder {
                 link(createOrUpdate, createOrUpdateSteps.getOrDefault(dependency, List.of()));
             }
         }
-        for (Address dependency : inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet())) {
+        for (Address dependency :
+                inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet())) {
             List<Node> dependencyDestroy = destroySteps.getOrDefault(dependency, List.of());
             link(dependencyDestroy, destroy);
             if (isChangedInPlace(address)) {
-                deposedAddresses.getOrDefault(dependency, List.of())
+                deposedAddresses
+                        .getOrDefault(dependency, List.of())
                         .forEach(deposed -> link(destroySteps.getOrDefault(deposed, List.of()), createOrUpdate));
             }
-            if (isChangedInPlace(address) && (!dependencies.contains(dependency) || isCreateBeforeDestroy(dependency))) {
+            if (isChangedInPlace(address)
+                    && (!dependencies.contains(dependency) || isCreateBeforeDestroy(dependency))) {
                 link(dependencyDestroy, createOrUpdate);
             }
         }
@@ -207,7 +222,9 @@ final class StepGraphBuilder {
      * instance.
      */
     private boolean survivesReplacement(Address address, Address dependency) {
-        return isChangedInPlace(address) && context.change(dependency) instanceof Change.Replace replace && !replace.createBeforeDestroy();
+        return isChangedInPlace(address)
+                && context.change(dependency) instanceof Change.Replace replace
+                && !replace.createBeforeDestroy();
     }
 
     /**

@@ -32,11 +32,13 @@ final class TargetSelection {
         this.inputs = inputs;
         this.changes = changes;
         this.all = inputs.addresses();
-        inputs.desired().forEach((address, resource) -> resource.dependencies().forEach(dependency -> addDependent(address, dependency)));
-        inputs
-                .state()
+        inputs.desired()
+                .forEach((address, resource) ->
+                        resource.dependencies().forEach(dependency -> addDependent(address, dependency)));
+        inputs.state()
                 .resources()
-                .forEach((address, stored) -> stored.dependencies().forEach(dependency -> addDependent(address, dependency)));
+                .forEach((address, stored) ->
+                        stored.dependencies().forEach(dependency -> addDependent(address, dependency)));
     }
 
     private void addDependent(Address address, Address dependency) {
@@ -55,17 +57,20 @@ final class TargetSelection {
         SortedSet<Address> selected = all;
         if (!options.targets().isEmpty() && !options.excludes().isEmpty()) {
             diagnostics.add(Diagnostic.error(
-                    "Incompatible -target and -exclude options", "-target cannot be combined with -exclude. Use only one of them."));
+                    "Incompatible -target and -exclude options",
+                    "-target cannot be combined with -exclude. Use only one of them."));
         } else if (!options.targets().isEmpty()) {
             selected = new TargetSelection(inputs, changes).expandTargets(targets);
         } else if (!options.excludes().isEmpty()) {
             selected = new TargetSelection(inputs, changes).allExcept(excluded);
         }
-        checkReplacementsSelected(AddressMatcher.match(options.replaces(), "replace", all, diagnostics), selected, diagnostics);
+        checkReplacementsSelected(
+                AddressMatcher.match(options.replaces(), "replace", all, diagnostics), selected, diagnostics);
         return selected;
     }
 
-    private static void checkReplacementsSelected(SortedSet<Address> replaced, SortedSet<Address> selected, Diagnostics diagnostics) {
+    private static void checkReplacementsSelected(
+            SortedSet<Address> replaced, SortedSet<Address> selected, Diagnostics diagnostics) {
         for (Address address : replaced) {
             if (!selected.contains(address)) {
                 diagnostics.add(Diagnostic.error(

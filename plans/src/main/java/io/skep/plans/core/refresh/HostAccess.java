@@ -36,6 +36,8 @@ public record HostAccess(OperationContext context, ReadContext readContext) {
         readContext.connectReadOnly(host);
         DeferredValues deferredValues = new DeferredValues(context.resolver(), readContext::outputs);
         return context.hosts()
-                .connect(host, new LocalPaths(context.directory()).resolve(deferredValues.reveal(readContext.outputs(host))));
+                .connect(
+                        host,
+                        new LocalPaths(context.directory()).resolve(deferredValues.reveal(readContext.outputs(host))));
     }
 }

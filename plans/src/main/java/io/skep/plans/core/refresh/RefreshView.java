@@ -36,7 +36,11 @@ public record RefreshView(
         Predicate<Address> absentFromTopology)
         implements ReadContext {
 
-    public RefreshView(OperationContext context, Ownership ownership, ResourceOutputs resourceOutputs, Map<Address, Observed> observations) {
+    public RefreshView(
+            OperationContext context,
+            Ownership ownership,
+            ResourceOutputs resourceOutputs,
+            Map<Address, Observed> observations) {
         this(context, ownership, resourceOutputs, observations, new RefreshCache(), _ -> false);
     }
 
@@ -81,7 +85,8 @@ public record RefreshView(
     }
 
     @Override
-    public Optional<RegistryCredentials> registryCredentials(String server) throws RemoteException, InterruptedException {
+    public Optional<RegistryCredentials> registryCredentials(String server)
+            throws RemoteException, InterruptedException {
         return context.credentials().find(server);
     }
 

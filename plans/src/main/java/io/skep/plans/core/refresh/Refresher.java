@@ -42,7 +42,8 @@ public final class Refresher {
      * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
      *     as configured
      */
-    public record Result(SortedMap<Address, Observed> observed, ResourceOutputs outputs, SortedMap<Address, PinnedSpec> pinned) {
+    public record Result(
+            SortedMap<Address, Observed> observed, ResourceOutputs outputs, SortedMap<Address, PinnedSpec> pinned) {
 
         /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
@@ -61,7 +62,8 @@ public final class Refresher {
      * Reads all resources and waits for the reads to finish. Interrupting the caller interrupts the reads. Throws
      * {@code UserError} before reading anything if the topology's name differs from the state's.
      */
-    public Result refresh(State state, SortedMap<Address, Resource> desired, String topology) throws InterruptedException {
+    public Result refresh(State state, SortedMap<Address, Resource> desired, String topology)
+            throws InterruptedException {
         return new Run(state, desired, state.ownership(topology), new TreeMap<>(), true, false).refresh();
     }
 
@@ -197,8 +199,8 @@ public final class Refresher {
             return id == null
                     ? type.read(view, target)
                     : type.readForImport(view, target, id)
-                            .orElseGet(() ->
-                                    new Observed.Foreign("resources of type " + type.kind() + " do not support import"));
+                            .orElseGet(() -> new Observed.Foreign(
+                                    "resources of type " + type.kind() + " do not support import"));
         }
 
         private void pin(Resource resource, RefreshTarget target, Observed observation) throws InterruptedException {
@@ -219,7 +221,8 @@ public final class Refresher {
         }
 
         private RefreshTarget target(Address address, Optional<Resource> resource) {
-            Optional<ResourceState> stored = Optional.ofNullable(state.resources().get(address));
+            Optional<ResourceState> stored =
+                    Optional.ofNullable(state.resources().get(address));
             return new RefreshTarget(
                     address.current(),
                     resource.map(Resource::spec).map(view.deferredValues()::resolveKnown),
@@ -230,7 +233,8 @@ public final class Refresher {
         private SortedMap<Address, SortedSet<Address>> dependencies() {
             TreeMap<Address, SortedSet<Address>> dependencies = new TreeMap<>();
             desired.forEach((address, resource) -> dependencies.put(address, resource.dependencies()));
-            state.resources().forEach((address, stored) -> dependencies.merge(address, stored.dependencies(), Run::union));
+            state.resources()
+                    .forEach((address, stored) -> dependencies.merge(address, stored.dependencies(), Run::union));
             return dependencies;
         }
 

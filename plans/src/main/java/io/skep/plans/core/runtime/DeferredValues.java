@@ -85,9 +85,10 @@ public final class DeferredValues {
     }
 
     private Value compute(Value.Source source) {
-        return resolver
-                .resolve(source, this::output)
-                .orElseThrow(() -> new UserError("The value of " + source.expression() + " is unknown, because the resource that it refers to has no such output." + " Run `skep plan` and `skep apply` again."));
+        return resolver.resolve(source, this::output)
+                .orElseThrow(() -> new UserError("The value of " + source.expression()
+                        + " is unknown, because the resource that it refers to has no such output."
+                        + " Run `skep plan` and `skep apply` again."));
     }
 
     private Optional<Value> output(Origin origin) {

@@ -16,7 +16,11 @@ import java.util.TreeSet;
  * @param spec the desired configuration, or the stored one if the resource is being destroyed
  * @param dependencies the resources that it depends on
  */
-public record Intent(@JsonProperty("progress") ResourceStatus status, @JsonProperty("afresh") boolean newInstance, Entries spec, @JsonProperty("needs") SortedSet<Address> dependencies) {
+public record Intent(
+        @JsonProperty("progress") ResourceStatus status,
+        @JsonProperty("afresh") boolean newInstance,
+        Entries spec,
+        @JsonProperty("needs") SortedSet<Address> dependencies) {
     public Intent {
         dependencies = Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }

@@ -65,7 +65,10 @@ public record State(
      */
     public Ownership ownership(String topologyName) {
         if (!resources.isEmpty() && !topology.equals(topologyName)) {
-            throw new UserError("The topology is named \"" + topologyName + "\", but the resources in its state were created under the name \"" + topology + "\" and can only be found by that name. Nothing was changed. Set skep { name = \"" + topology + "\" } in the topology, or destroy it under that name before you rename it.");
+            throw new UserError("The topology is named \"" + topologyName
+                    + "\", but the resources in its state were created under the name \"" + topology
+                    + "\" and can only be found by that name. Nothing was changed. Set skep { name = \"" + topology
+                    + "\" } in the topology, or destroy it under that name before you rename it.");
         }
         return new Ownership(topologyName, lineage);
     }

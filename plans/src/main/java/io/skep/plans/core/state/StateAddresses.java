@@ -23,7 +23,14 @@ public final class StateAddresses {
                         || argument.equals(withoutKey(address).toString()))
                 .toList();
         if (matches.isEmpty()) {
-            throw new UserError(argument + " is not in the state." + NameSuggester.closest(argument, state.resources().keySet().stream().map(Address::toString).toList()).map(suggestion -> " Did you mean " + suggestion + "?").orElse(" Run `skep state list` to see what is."));
+            throw new UserError(argument + " is not in the state."
+                    + NameSuggester.closest(
+                                    argument,
+                                    state.resources().keySet().stream()
+                                            .map(Address::toString)
+                                            .toList())
+                            .map(suggestion -> " Did you mean " + suggestion + "?")
+                            .orElse(" Run `skep state list` to see what is."));
         }
         return matches;
     }

@@ -39,10 +39,12 @@ public final class StateBuilder {
                 topology = opened.topology();
             }
             case JournalEntry.Begun begun ->
-                begun.intent().ifPresent(intent -> resources.put(begun.address(), applyIntent(begun.address(), intent)));
+                begun.intent()
+                        .ifPresent(intent -> resources.put(begun.address(), applyIntent(begun.address(), intent)));
             case JournalEntry.Done done ->
                 resources.computeIfPresent(done.address(), (_, prior) -> prior.mergeOutputs(done.outputs()));
-            case JournalEntry.Failed failed -> resources.computeIfPresent(failed.address(), (_, prior) -> prior.afterFailure());
+            case JournalEntry.Failed failed ->
+                resources.computeIfPresent(failed.address(), (_, prior) -> prior.afterFailure());
             case JournalEntry.Settled settled ->
                 resources.put(settled.resourceState().address(), settled.resourceState());
             case JournalEntry.Gone gone -> resources.remove(gone.address());
@@ -67,7 +69,8 @@ public final class StateBuilder {
         if (moved != null) {
             resources.put(to, moved.withAddress(to));
         }
-        resources.replaceAll((_, each) -> each.dependencies().contains(from) ? each.withMovedDependency(from, to) : each);
+        resources.replaceAll(
+                (_, each) -> each.dependencies().contains(from) ? each.withMovedDependency(from, to) : each);
     }
 
     private ResourceState applyIntent(Address address, Intent intent) {
@@ -79,7 +82,12 @@ public final class StateBuilder {
         boolean sameStatus = prior.status() == intent.status() && prior.pendingSerial() > 0;
         if (intent.newInstance()) {
             return new ResourceState(
-                    address, intent.spec(), Entries.NONE, needs, intent.status(), sameStatus ? prior.pendingSerial() : serial);
+                    address,
+                    intent.spec(),
+                    Entries.NONE,
+                    needs,
+                    intent.status(),
+                    sameStatus ? prior.pendingSerial() : serial);
         }
         needs.addAll(prior.dependencies());
         // During a replacement, keep the old spec while the resource is destroyed, so that the next plan still sees the
@@ -99,9 +107,10 @@ public final class StateBuilder {
                 .forEach((key, value) -> merged.merge(
                         key,
                         value,
-                        (before, after) -> before instanceof Entries priorEntries && after instanceof Entries overlayEntries
-                                ? deepMerge(priorEntries, overlayEntries)
-                                : after));
+                        (before, after) ->
+                                before instanceof Entries priorEntries && after instanceof Entries overlayEntries
+                                        ? deepMerge(priorEntries, overlayEntries)
+                                        : after));
         return new Entries(merged);
     }
 }

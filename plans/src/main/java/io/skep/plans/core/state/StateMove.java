@@ -34,11 +34,13 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address source : from) {
             if (!source.kind().equals(to.kind())) {
-                throw new UserError("Cannot move " + source + " to " + to + ": the resource kinds " + source.kind() + " and " + to.kind() + " differ. Nothing was changed.");
+                throw new UserError("Cannot move " + source + " to " + to + ": the resource kinds " + source.kind()
+                        + " and " + to.kind() + " differ. Nothing was changed.");
             }
             boolean multipleInstances = from.size() > 1;
             if (multipleInstances && to.key().isPresent()) {
-                throw new UserError("Cannot move " + from.size() + " instances to the single instance " + to + ". Omit the brackets so that each instance keeps its key. Nothing was changed.");
+                throw new UserError("Cannot move " + from.size() + " instances to the single instance " + to
+                        + ". Omit the brackets so that each instance keeps its key. Nothing was changed.");
             }
             Address target = multipleInstances ? new Address(to.module(), to.kind(), to.name(), source.key()) : to;
             moves.put(source, target);
@@ -63,11 +65,13 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
                         source.moved(from, to)
                                 .orElseThrow(
                                         () -> new UserError(
-                                                "Cannot move all instances of " + from + " to the single instance " + to + ". Name one instance, or omit the brackets so that each keeps its key. Nothing was changed.")));
+                                                "Cannot move all instances of " + from + " to the single instance " + to
+                                                        + ". Name one instance, or omit the brackets so that each keeps its key. Nothing was changed.")));
             }
         }
         if (moves.isEmpty()) {
-            throw new UserError("The state has no resources in " + from + ". Run `skep state list` to see all resources.");
+            throw new UserError(
+                    "The state has no resources in " + from + ". Run `skep state list` to see all resources.");
         }
         return new StateMove(moves, applyMoves(moves, state));
     }
@@ -77,7 +81,8 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         boolean added = true;
         while (added) {
             added = state.resources().values().stream()
-                    .filter(each -> each.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
+                    .filter(each ->
+                            each.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
                     .map(ResourceState::address)
                     .filter(each -> each.as(source.kind()).equals(source))
                     .toList()
@@ -93,22 +98,36 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         moves.keySet().forEach(source -> resources.remove(source));
         moves.forEach((source, target) -> {
             if (resources.containsKey(target)) {
-                throw new UserError(target + " is already in the state. Nothing was changed." + " Remove it with `skep state rm` first, or move it to another address.");
+                throw new UserError(target + " is already in the state. Nothing was changed."
+                        + " Remove it with `skep state rm` first, or move it to another address.");
             }
-            state.resource(source).ifPresent(resourceState -> resources.put(target, withAddress(target, resourceState)));
+            state.resource(source)
+                    .ifPresent(resourceState -> resources.put(target, withAddress(target, resourceState)));
         });
         resources.replaceAll((_, resourceState) -> withMovedDependencies(moves, resourceState));
         return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
     }
 
     private static ResourceState withAddress(Address target, ResourceState source) {
-        return new ResourceState(target, source.spec(), source.outputs(), source.dependencies(), source.status(), source.pendingSerial());
+        return new ResourceState(
+                target,
+                source.spec(),
+                source.outputs(),
+                source.dependencies(),
+                source.status(),
+                source.pendingSerial());
     }
 
     private static ResourceState withMovedDependencies(SortedMap<Address, Address> moves, ResourceState source) {
         SortedSet<Address> dependencies = source.dependencies().stream()
                 .map(dependency -> moves.getOrDefault(dependency, dependency))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new ResourceState(source.address(), source.spec(), source.outputs(), dependencies, source.status(), source.pendingSerial());
+        return new ResourceState(
+                source.address(),
+                source.spec(),
+                source.outputs(),
+                dependencies,
+                source.status(),
+                source.pendingSerial());
     }
 }

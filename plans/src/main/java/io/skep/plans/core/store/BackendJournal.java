@@ -19,7 +19,11 @@ final class BackendJournal implements Journal {
     private final Consumer<State> snapshotWriter;
 
     BackendJournal(
-            long serial, JournalCodec.Writer writer, Backend.Appender appender, LockFence fence, Consumer<State> snapshotWriter) {
+            long serial,
+            JournalCodec.Writer writer,
+            Backend.Appender appender,
+            LockFence fence,
+            Consumer<State> snapshotWriter) {
         this.serial = serial;
         this.writer = writer;
         this.appender = appender;

@@ -56,7 +56,8 @@ public class BackendStateStore implements StateStore {
         StateLoader loader = new StateLoader(backend, codec, this::loadLegacy);
         Optional<State> state = loader.load();
         List<String> allWarnings = new ArrayList<>(loader.warnings());
-        state.ifPresent(found -> keys.ifPresent(shared -> allWarnings.addAll(shared.syncAfterLoad(found, heldLock.map(lock -> lock)))));
+        state.ifPresent(found ->
+                keys.ifPresent(shared -> allWarnings.addAll(shared.syncAfterLoad(found, heldLock.map(lock -> lock)))));
         warnings = List.copyOf(allWarnings);
         return state;
     }
@@ -136,7 +137,8 @@ public class BackendStateStore implements StateStore {
                 .filter(address -> after.resource(address).isEmpty())
                 .forEach(address -> entries.add(new JournalEntry.Gone(address)));
         after.resources().values().stream()
-                .filter(resourceState -> !before.resource(resourceState.address()).equals(Optional.of(resourceState)))
+                .filter(resourceState ->
+                        !before.resource(resourceState.address()).equals(Optional.of(resourceState)))
                 .forEach(resourceState -> entries.add(new JournalEntry.Settled(resourceState)));
         entries.add(new JournalEntry.Outputs(after.outputs()));
         entries.add(new JournalEntry.Closed("complete"));
@@ -216,10 +218,12 @@ public class BackendStateStore implements StateStore {
         keys.ifPresent(shared -> shared.reencrypt(next, fence()));
         writeSnapshot(next);
         changeListener.run();
-        try (Backend.Appender appender = backend.createAppendable(ObjectName.JOURNAL.of(serial)).orElseThrow(BackendStateStore::concurrentChangeError)) {
+        try (Backend.Appender appender = backend.createAppendable(ObjectName.JOURNAL.of(serial))
+                .orElseThrow(BackendStateStore::concurrentChangeError)) {
             appender.append(codec.journal(next.lineage())
                     .writer(serial)
-                    .encode(List.of(openedEntry(next.lineage(), next.topology(), ""), new JournalEntry.Closed("complete"))));
+                    .encode(List.of(
+                            openedEntry(next.lineage(), next.topology(), ""), new JournalEntry.Closed("complete"))));
         }
         fence().checkHeld();
         return next;
@@ -339,6 +343,7 @@ public class BackendStateStore implements StateStore {
     }
 
     private static StateLockedException concurrentChangeError() {
-        return new StateLockedException("Another process changed the state. Nothing was written. Run `skep plan` again.");
+        return new StateLockedException(
+                "Another process changed the state. Nothing was written. Run `skep plan` again.");
     }
 }

@@ -38,10 +38,12 @@ public final class EncryptionKeys {
         List<KeySource> current = encryption.key().map(this::keySources).orElseGet(this::fromEnvironment);
         Optional<KeySource> key = current.stream().findFirst();
         List<KeySource> fallbacks = Stream.concat(
-                        current.stream().skip(1), encryption.fallbacks().stream().flatMap(each -> keySources(each).stream()))
+                        current.stream().skip(1),
+                        encryption.fallbacks().stream().flatMap(each -> keySources(each).stream()))
                 .toList();
         if (key.isEmpty() && encryption.enforced()) {
-            throw new UserError("The topology enforces state encryption, but no key is configured. Set" + " SKEP_STATE_PASSPHRASE or SKEP_STATE_PASSPHRASE_FILE, or add a key to the encryption block.");
+            throw new UserError("The topology enforces state encryption, but no key is configured. Set"
+                    + " SKEP_STATE_PASSPHRASE or SKEP_STATE_PASSPHRASE_FILE, or add a key to the encryption block.");
         }
         return new StateEncryption(key, fallbacks, key.isEmpty());
     }
@@ -52,14 +54,16 @@ public final class EncryptionKeys {
                 .map(text -> List.<KeySource>of(new Passphrase(text)))
                 .or(() -> Optional.ofNullable(environment.get("SKEP_STATE_PASSPHRASE_FILE"))
                         .filter(file -> !file.isEmpty())
-                        .map(this::fromFile)).orElse(List.of());
+                        .map(this::fromFile))
+                .orElse(List.of());
     }
 
     private List<KeySource> keySources(StateSettings.Key key) {
         return switch (key) {
             case StateSettings.Key.Passphrase passphrase -> List.of(new Passphrase(passphrase.text()));
             case StateSettings.Key.PassphraseFile(String file) -> fromFile(file);
-            case StateSettings.Key.Program(List<String> command) -> List.of(new KeyProgram(command, directory, KEY_PROGRAM_TIMEOUT_SECONDS));
+            case StateSettings.Key.Program(List<String> command) ->
+                List.of(new KeyProgram(command, directory, KEY_PROGRAM_TIMEOUT_SECONDS));
         };
     }
 

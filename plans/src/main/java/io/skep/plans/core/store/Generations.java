@@ -61,7 +61,8 @@ public final class Generations {
      */
     public State stateAt(long serial) {
         byte[] bytes = backend.read(ObjectName.SNAPSHOT.of(serial))
-                .orElseThrow(() -> new UserError("There is no generation " + serial + " in " + backend.location() + ". Run `skep state generations` to list them."));
+                .orElseThrow(() -> new UserError("There is no generation " + serial + " in " + backend.location()
+                        + ". Run `skep state generations` to list them."));
         return codec.snapshot(bytes, backend.location() + "/" + ObjectName.SNAPSHOT.of(serial));
     }
 
@@ -83,7 +84,8 @@ public final class Generations {
 
     private Optional<State> tryReadSnapshot(long serial) {
         try {
-            return backend.read(ObjectName.SNAPSHOT.of(serial)).map(bytes -> codec.snapshot(bytes, ObjectName.SNAPSHOT.of(serial)));
+            return backend.read(ObjectName.SNAPSHOT.of(serial))
+                    .map(bytes -> codec.snapshot(bytes, ObjectName.SNAPSHOT.of(serial)));
         } catch (UserError e) {
             return Optional.empty();
         }

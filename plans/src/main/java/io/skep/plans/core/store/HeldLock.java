@@ -40,8 +40,13 @@ final class HeldLock implements StateLock, LockFence {
 
     @Override
     public void checkHeld() {
-        if (backend.exists(ObjectName.LOCK.of(record.token() + 1)) || !backend.exists(ObjectName.LOCK.of(record.token()))) {
-            StateLockedException lost = new StateLockedException("This run lost the lock on the state in " + backend.location() + ": its lease expired and another run took over, or the lock was force-unlocked." + " Nothing more was written, and no more steps will start." + " Check what the other run is doing, then run `skep plan` again.");
+        if (backend.exists(ObjectName.LOCK.of(record.token() + 1))
+                || !backend.exists(ObjectName.LOCK.of(record.token()))) {
+            StateLockedException lost =
+                    new StateLockedException("This run lost the lock on the state in " + backend.location()
+                            + ": its lease expired and another run took over, or the lock was force-unlocked."
+                            + " Nothing more was written, and no more steps will start."
+                            + " Check what the other run is doing, then run `skep plan` again.");
             heartbeatFailure.ifPresent(lost::addSuppressed);
             throw lost;
         }
@@ -64,7 +69,9 @@ final class HeldLock implements StateLock, LockFence {
      */
     private void writeHeartbeat() {
         try {
-            backend.put(ObjectName.HEARTBEAT.of(record.token()), pace.now().toString().getBytes(StandardCharsets.UTF_8));
+            backend.put(
+                    ObjectName.HEARTBEAT.of(record.token()),
+                    pace.now().toString().getBytes(StandardCharsets.UTF_8));
             heartbeatFailure = Optional.empty();
         } catch (UncheckedIOException | StateLockedException e) {
             heartbeatFailure = Optional.of(e);

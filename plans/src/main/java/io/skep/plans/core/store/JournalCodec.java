@@ -104,8 +104,9 @@ public final class JournalCodec {
     public Content read(byte[] bytes, String name) {
         Content content = parse(EncryptedLines.decrypt(encryption, bytes, name, true), name);
         if (!content.damagedLines().isEmpty()) {
-            throw new UserError(
-                    name + " is damaged at line " + content.damagedLines().getFirst() + ", and more lines follow. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError(name + " is damaged at line "
+                    + content.damagedLines().getFirst() + ", and more lines follow. Nothing was changed."
+                    + " Run `skep recover` to continue with what is still readable.");
         }
         return content;
     }
@@ -130,8 +131,9 @@ public final class JournalCodec {
             while (end < bytes.length && bytes[end] != '\n') {
                 end++;
             }
-            Optional<JsonNode> tree =
-                    end < bytes.length ? verifyLine(bytes, start, end, previousChecksum) : verifyLastLine(bytes, start, previousChecksum);
+            Optional<JsonNode> tree = end < bytes.length
+                    ? verifyLine(bytes, start, end, previousChecksum)
+                    : verifyLastLine(bytes, start, previousChecksum);
             if (tree.isPresent()) {
                 lines.add(parseLine(tree.get(), name, lineNumber));
             } else if (end == bytes.length || (end + 1 == bytes.length && containsZeroByte(bytes, start))) {
@@ -139,7 +141,8 @@ public final class JournalCodec {
             } else {
                 damagedLines.add(lineNumber);
             }
-            previousChecksum = new String(bytes, start, Math.clamp(end - start, 0, CHECKSUM_LENGTH), StandardCharsets.ISO_8859_1);
+            previousChecksum =
+                    new String(bytes, start, Math.clamp(end - start, 0, CHECKSUM_LENGTH), StandardCharsets.ISO_8859_1);
             start = end + 1;
         }
         return new Content(lines, truncated, damagedLines);
@@ -147,7 +150,8 @@ public final class JournalCodec {
 
     /** Parses a last line whose newline is missing or corrupted. It is accepted if its checksum matches. */
     private Optional<JsonNode> verifyLastLine(byte[] bytes, int start, String previousChecksum) {
-        return verifyLine(bytes, start, bytes.length, previousChecksum).or(() -> verifyLine(bytes, start, bytes.length - 1, previousChecksum));
+        return verifyLine(bytes, start, bytes.length, previousChecksum)
+                .or(() -> verifyLine(bytes, start, bytes.length - 1, previousChecksum));
     }
 
     /**
@@ -168,7 +172,8 @@ public final class JournalCodec {
         if (!format.isIntegralNumber() || !format.canConvertToInt() || format.intValue() < 1) {
             throw new UserError("Line " + lineNumber + " of " + name + " has no format version. Nothing was changed.");
         } else if (format.intValue() > FORMAT) {
-            throw new NewerFormatException(name + " was written by a newer skep (format " + format.intValue() + "; this version supports " + FORMAT + "). Nothing was changed. Upgrade skep.");
+            throw new NewerFormatException(name + " was written by a newer skep (format " + format.intValue()
+                    + "; this version supports " + FORMAT + "). Nothing was changed. Upgrade skep.");
         }
         try {
             FormatMigration.migrateToLatest(tree, format.intValue(), MIGRATIONS);

@@ -88,10 +88,12 @@ public final class Leases {
      * @throws UserError if the state is not locked, or the lock has a different ID
      */
     public LockHolder forceUnlock(String id) {
-        LockHolder holder = holder().orElseThrow(() -> new UserError(
-                "The state in " + backend.location() + " is not locked. There is nothing to unlock."));
+        LockHolder holder = holder().orElseThrow(() ->
+                new UserError("The state in " + backend.location() + " is not locked. There is nothing to unlock."));
         if (!holder.record().id().equals(id)) {
-            throw new UserError("The lock on the state in " + backend.location() + " has the ID " + holder.record().id() + ", not " + id + ". It is held for " + holder.record() + ". Run `skep lock show` for details.");
+            throw new UserError("The lock on the state in " + backend.location() + " has the ID "
+                    + holder.record().id() + ", not " + id + ". It is held for " + holder.record()
+                    + ". Run `skep lock show` for details.");
         }
         serverLock().filter(lock -> lock.belongsTo(holder.record())).ifPresent(backend::release);
         long token = holder.record().token() + 1;
@@ -133,8 +135,10 @@ public final class Leases {
         if (latestToken > 0 && previous.isEmpty()) {
             return new Attempt.LostRace();
         }
-        long processLockNumber = previous.map(holder -> holder.record().processLockNumber()).orElse(0L);
-        Optional<Backend.ProcessLock> processLock = backend.tryProcessLock(ObjectName.PROCESS_LOCK.of(processLockNumber));
+        long processLockNumber =
+                previous.map(holder -> holder.record().processLockNumber()).orElse(0L);
+        Optional<Backend.ProcessLock> processLock =
+                backend.tryProcessLock(ObjectName.PROCESS_LOCK.of(processLockNumber));
         if (processLock.isEmpty()) {
             return new Attempt.Busy(previous.filter(holder -> !holder.released()));
         }
@@ -185,9 +189,14 @@ public final class Leases {
             backend.remove(ObjectName.LOCK.of(old));
         }
         for (ObjectName kind : new ObjectName[] {ObjectName.HEARTBEAT, ObjectName.RELEASED}) {
-            kind.numbersIn(names).headSet(newLease.token() - RETAINED_TOKENS).forEach(old -> backend.remove(kind.of(old)));
+            kind.numbersIn(names)
+                    .headSet(newLease.token() - RETAINED_TOKENS)
+                    .forEach(old -> backend.remove(kind.of(old)));
         }
-        ObjectName.PROCESS_LOCK.numbersIn(names).headSet(newLease.processLockNumber()).forEach(old -> backend.remove(ObjectName.PROCESS_LOCK.of(old)));
+        ObjectName.PROCESS_LOCK
+                .numbersIn(names)
+                .headSet(newLease.processLockNumber())
+                .forEach(old -> backend.remove(ObjectName.PROCESS_LOCK.of(old)));
     }
 
     private Optional<Long> latestToken() {
@@ -230,14 +239,18 @@ public final class Leases {
     }
 
     private String lockedMessage(Optional<LockHolder> holder, Duration timeout) {
-        String holderDescription =
-                holder.map(each -> each.record().toString()).orElse("an operation by a process that has not identified itself yet");
+        String holderDescription = holder.map(each -> each.record().toString())
+                .orElse("an operation by a process that has not identified itself yet");
         String waited = timeout.isZero() ? "" : " Waited " + timeout.toSeconds() + "s for the lock.";
-        String expiredHint = holder.filter(
-                        each -> each.timeSinceHeartbeat(pace.now()).compareTo(each.record().leaseDuration()) > 0)
-                .map(each ->
-                        " The holder has sent no heartbeat for " + each.timeSinceHeartbeat(pace.now()).toSeconds() + "s. If it will not resume, stop that process or run `skep force-unlock " + each.record().id() + "`.")
+        String expiredHint = holder.filter(each -> each.timeSinceHeartbeat(pace.now())
+                                .compareTo(each.record().leaseDuration())
+                        > 0)
+                .map(each -> " The holder has sent no heartbeat for "
+                        + each.timeSinceHeartbeat(pace.now()).toSeconds()
+                        + "s. If it will not resume, stop that process or run `skep force-unlock "
+                        + each.record().id() + "`.")
                 .orElse("");
-        return "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited + expiredHint + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";
+        return "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited + expiredHint
+                + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";
     }
 }

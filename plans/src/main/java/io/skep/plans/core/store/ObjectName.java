@@ -34,8 +34,8 @@ public enum ObjectName {
     ObjectName(String prefix, String suffix) {
         this.prefix = prefix;
         this.suffix = suffix;
-        this.pattern =
-                Pattern.compile(Pattern.quote(prefix) + "(0|[1-9]\\d{0," + (MAX_DIGITS - 1) + "})" + Pattern.quote(suffix));
+        this.pattern = Pattern.compile(
+                Pattern.quote(prefix) + "(0|[1-9]\\d{0," + (MAX_DIGITS - 1) + "})" + Pattern.quote(suffix));
     }
 
     /** Returns the name for a number, such as {@code state-5.json}. */

@@ -76,7 +76,9 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
             return false;
         }
         Optional<Long> actualStartTime = started(pid);
-        return started == 0 || actualStartTime.isEmpty() || Math.abs(actualStartTime.get() - started) < START_TIME_TOLERANCE_MILLIS;
+        return started == 0
+                || actualStartTime.isEmpty()
+                || Math.abs(actualStartTime.get() - started) < START_TIME_TOLERANCE_MILLIS;
     }
 
     private static Optional<Long> started(long pid) {

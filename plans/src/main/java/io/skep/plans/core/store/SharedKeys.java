@@ -241,7 +241,8 @@ public final class SharedKeys {
         KeyBundle bundle = new KeyBundle(state.lineage(), files);
         fence.checkHeld();
         if (!backend.create(ObjectName.KEYS.of(latestVersion + 1), bundle.encrypt(encryption))) {
-            throw new StateLockedException("Another process changed the keys in " + backend.location() + ". Run `skep plan` again.");
+            throw new StateLockedException(
+                    "Another process changed the keys in " + backend.location() + ". Run `skep plan` again.");
         }
         latestVersion++;
         stored = bundle.files();

@@ -83,13 +83,13 @@ public final class StateCodec {
         try {
             JsonNode tree = json("").parse(new String(bytes, StandardCharsets.UTF_8));
             if (tree.path("format").asInt(0) > LockRecord.FORMAT) {
-                throw new UserError(
-                        name + " was written by a newer skep, which may still be running. Upgrade skep.");
+                throw new UserError(name + " was written by a newer skep, which may still be running. Upgrade skep.");
             }
             return json("").read(tree, LockRecord.class);
         } catch (JacksonException e) {
             throw new UserError(
-                    name + " is damaged, so the holder of the lock is unknown: " + e.getOriginalMessage() + ". Make sure that no other skep process is using this state, then remove the file.",
+                    name + " is damaged, so the holder of the lock is unknown: " + e.getOriginalMessage()
+                            + ". Make sure that no other skep process is using this state, then remove the file.",
                     e);
         }
     }

@@ -46,12 +46,15 @@ final class StateLoader {
                 return Optional.of(replayJournals(parseSnapshot(bytes.get(), snapshots.last()), journals));
             }
         }
-        throw new UserError("Cannot read the state in " + backend.location() + " because other skep processes keep changing it. Try again.");
+        throw new UserError("Cannot read the state in " + backend.location()
+                + " because other skep processes keep changing it. Try again.");
     }
 
     private Optional<State> loadWithoutSnapshot(SortedSet<Long> journals) {
         if (!journals.isEmpty()) {
-            throw new UserError("Every snapshot in " + backend.location() + " is missing, but " + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError("Every snapshot in " + backend.location() + " is missing, but "
+                    + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed."
+                    + " Run `skep recover` to continue with what is still readable.");
         }
         return legacyLoader.get();
     }
@@ -59,7 +62,9 @@ final class StateLoader {
     private State parseSnapshot(byte[] bytes, long serial) {
         State state = codec.snapshot(bytes, locationOf(ObjectName.SNAPSHOT.of(serial)));
         if (state.serial() != serial) {
-            throw new UserError(locationOf(ObjectName.SNAPSHOT.of(serial)) + " contains the state of serial " + state.serial() + ". It may have been copied or renamed. Nothing was changed. Run `skep recover` to continue.");
+            throw new UserError(
+                    locationOf(ObjectName.SNAPSHOT.of(serial)) + " contains the state of serial " + state.serial()
+                            + ". It may have been copied or renamed. Nothing was changed. Run `skep recover` to continue.");
         }
         return state;
     }
@@ -70,7 +75,9 @@ final class StateLoader {
         long expected = base.serial() + 1;
         for (long serial : laterSerials) {
             if (serial != expected++) {
-                throw new UserError(locationOf(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but " + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+                throw new UserError(locationOf(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but "
+                        + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed."
+                        + " Run `skep recover` to continue with what is still readable.");
             }
             replay(serial, serial == laterSerials.last(), base, builder);
         }
@@ -82,10 +89,11 @@ final class StateLoader {
         byte[] bytes = backend.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
         JournalCodec.Content content = codec.journal(base.lineage()).read(bytes, name);
         if (content.truncated() && !isLast) {
-            throw new UserError(name + " is truncated, but a later journal exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError(name + " is truncated, but a later journal exists. Nothing was changed."
+                    + " Run `skep recover` to continue with what is still readable.");
         } else if (content.truncated()) {
-            warnings.add(
-                    "The last line of " + name + " was truncated when skep was killed. Nothing depended on it." + " The next plan refreshes the affected resource.");
+            warnings.add("The last line of " + name + " was truncated when skep was killed. Nothing depended on it."
+                    + " The next plan refreshes the affected resource.");
         }
         for (JournalCodec.Line line : content.lines()) {
             requireSameState(line, serial, base, name);
@@ -97,7 +105,8 @@ final class StateLoader {
         boolean otherLineage = line.entry() instanceof JournalEntry.Opened opened
                 && !opened.lineage().equals(base.lineage());
         if (otherLineage || line.serial() != serial) {
-            throw new UserError(name + " belongs to a different state than the snapshot of serial " + base.serial() + ". Nothing was changed. Restore both from the same backup, or run `skep recover`.");
+            throw new UserError(name + " belongs to a different state than the snapshot of serial " + base.serial()
+                    + ". Nothing was changed. Restore both from the same backup, or run `skep recover`.");
         }
     }
 

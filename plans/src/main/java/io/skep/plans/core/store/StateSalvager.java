@@ -75,7 +75,8 @@ final class StateSalvager {
         for (long serial : journals) {
             for (JournalCodec.Line line : readJournal(serial).lines()) {
                 if (line.entry() instanceof JournalEntry.Opened opened) {
-                    messages.add("No snapshot can be read. Changes before " + ObjectName.JOURNAL.of(serial) + " are unknown.");
+                    messages.add("No snapshot can be read. Changes before " + ObjectName.JOURNAL.of(serial)
+                            + " are unknown.");
                     State emptyState = new State(
                             opened.lineage(), serial - 1, opened.topology(), new TreeMap<>(), new TreeMap<>());
                     return Optional.of(replayJournals(emptyState, journals.tailSet(serial)));

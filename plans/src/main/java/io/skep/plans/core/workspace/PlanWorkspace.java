@@ -38,8 +38,8 @@ public final class PlanWorkspace {
 
     /** Fails with {@link StalePlanException} unless the plan belongs to the workspace of these settings. */
     public static void check(Plan plan, StateSettings selected, String program) {
-        String workspace =
-                Optional.ofNullable(plan.sources().get(SOURCE)).orElseGet(() -> workspaceFromName(plan.topology(), selected));
+        String workspace = Optional.ofNullable(plan.sources().get(SOURCE))
+                .orElseGet(() -> workspaceFromName(plan.topology(), selected));
         if (!workspace.equals(selected.workspace())) {
             throw new StalePlanException("The plan was created in the workspace \"" + workspace + "\", but \""
                     + selected.workspace() + "\" is selected. Nothing was changed. Set " + Workspace.VARIABLE + "="

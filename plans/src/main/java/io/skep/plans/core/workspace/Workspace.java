@@ -65,7 +65,8 @@ public record Workspace(String name, Path skepDirectory) {
         names.add(DEFAULT);
         if (Files.isDirectory(workspacesDirectory())) {
             try (Stream<Path> entries = Files.list(workspacesDirectory())) {
-                entries.filter(Files::isDirectory).forEach(directory -> names.add(String.valueOf(directory.getFileName())));
+                entries.filter(Files::isDirectory)
+                        .forEach(directory -> names.add(String.valueOf(directory.getFileName())));
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot read the directory " + workspacesDirectory(), e);
             }

@@ -19,7 +19,9 @@ public final class Graphemes {
      */
     public static List<String> split(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw OperandException.of("String too long", "Only strings of up to " + MAX_LENGTH + " characters can be split into characters.");
+            throw OperandException.of(
+                    "String too long",
+                    "Only strings of up to " + MAX_LENGTH + " characters can be split into characters.");
         }
         BreakIterator boundaries = BreakIterator.getCharacterInstance(Locale.ROOT);
         boundaries.setText(text);

@@ -14,14 +14,16 @@ public final class ValueLimits {
     /** Throws {@link OperandException} if a string of this length would exceed the limit. */
     public static void checkStringLength(long length) {
         if (length > MAX_STRING_LENGTH) {
-            throw OperandException.of("String too long", "A string can have at most " + MAX_STRING_LENGTH + " characters.");
+            throw OperandException.of(
+                    "String too long", "A string can have at most " + MAX_STRING_LENGTH + " characters.");
         }
     }
 
     /** Throws {@link OperandException} if a collection of this size would exceed the limit. */
     public static void checkElementCount(long count) {
         if (count > MAX_ELEMENTS) {
-            throw OperandException.of("Collection too large", "A collection can have at most " + MAX_ELEMENTS + " elements.");
+            throw OperandException.of(
+                    "Collection too large", "A collection can have at most " + MAX_ELEMENTS + " elements.");
         }
     }
 }

@@ -128,7 +128,8 @@ public final class YamlEncoder {
                     if (isPrintable(codePoint)) {
                         quoted.appendCodePoint(codePoint);
                     } else {
-                        String escapeFormat = codePoint < 0x100 ? "\\x%02X" : codePoint <= 0xffff ? "\\u%04X" : "\\U%08X";
+                        String escapeFormat =
+                                codePoint < 0x100 ? "\\x%02X" : codePoint <= 0xffff ? "\\u%04X" : "\\U%08X";
                         quoted.append(escapeFormat.formatted(codePoint));
                     }
                 }

@@ -79,7 +79,8 @@ public final class BareNumbers {
             if (!normalized.equals(number.sourceText())) {
                 report.accept(Diagnostic.warning(
                                 "Number loses its original spelling",
-                                number.sourceText() + " has no declared type, so skep reads it as the number " + normalized + ", even where it is used as a string.",
+                                number.sourceText() + " has no declared type, so skep reads it as the number "
+                                        + normalized + ", even where it is used as a string.",
                                 number.range())
                         .withHint("Write \"" + number.sourceText() + "\" in quotes for a string, or " + normalized
                                 + " for the number."));

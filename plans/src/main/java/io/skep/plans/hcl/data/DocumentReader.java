@@ -88,7 +88,8 @@ public final class DocumentReader {
             diagnostics.error(
                     "Not UTF-8",
                     "The bytes at this position are not valid UTF-8. Save the file as UTF-8.",
-                    validPrefix.range(validPrefix.text().length(), validPrefix.text().length()));
+                    validPrefix.range(
+                            validPrefix.text().length(), validPrefix.text().length()));
             return Optional.empty();
         }
     }

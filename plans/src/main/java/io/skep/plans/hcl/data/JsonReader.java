@@ -64,7 +64,10 @@ final class JsonReader {
         }
         Expression root = readValue();
         if (parser.nextToken() != null) {
-            diagnostics.error("Invalid JSON", "Unexpected content after the end of the top-level JSON value.", tokenRange(tokenStart() + 1));
+            diagnostics.error(
+                    "Invalid JSON",
+                    "Unexpected content after the end of the top-level JSON value.",
+                    tokenRange(tokenStart() + 1));
         }
         return MappingEntries.toBody(root, fileRange, diagnostics);
     }
@@ -111,7 +114,8 @@ final class JsonReader {
         int end = endOfString(start);
         SourceRange range = source.range(start, end);
         boolean hasNoEscapes = end - start == value.length() + 2;
-        SourceFragment fragment = hasNoEscapes ? SourceFragment.of(source, start + 1, end - 1) : escapedFragment(value, start + 1);
+        SourceFragment fragment =
+                hasNoEscapes ? SourceFragment.of(source, start + 1, end - 1) : escapedFragment(value, start + 1);
         return TemplateStrings.parse(fragment, range, diagnostics);
     }
 

@@ -30,7 +30,8 @@ final class MappingEntries {
             if (first != null) {
                 diagnostics.error(
                         "Duplicate key",
-                        "The key \"" + text.value() + "\" is already on line " + first.start().line() + ". Keys in a mapping must be unique.",
+                        "The key \"" + text.value() + "\" is already on line "
+                                + first.start().line() + ". Keys in a mapping must be unique.",
                         key.range());
                 return;
             }

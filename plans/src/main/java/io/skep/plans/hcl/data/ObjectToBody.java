@@ -53,7 +53,8 @@ public final class ObjectToBody {
                 } else {
                     diagnostics.error(
                             "Attribute redefined",
-                            "The attribute \"" + attribute.name() + "\" was already set on line " + first.start().line() + ". Each attribute may be set only once.",
+                            "The attribute \"" + attribute.name() + "\" was already set on line "
+                                    + first.start().line() + ". Each attribute may be set only once.",
                             attribute.nameRange());
                 }
             }
@@ -62,7 +63,12 @@ public final class ObjectToBody {
     }
 
     private void collectBlocks(
-            AttributeSyntax type, List<Label> labels, BlockShape shape, Expression value, SourceRange range, List<Block> result) {
+            AttributeSyntax type,
+            List<Label> labels,
+            BlockShape shape,
+            Expression value,
+            SourceRange range,
+            List<Block> result) {
         switch (value) {
             case TupleConstructor list -> {
                 for (Expression item : list.items()) {
@@ -81,8 +87,8 @@ public final class ObjectToBody {
                     collectBlocks(type, extendedLabels, shape, entry.expression(), entry.range(), result);
                 });
             case ObjectConstructor object -> {
-                BlockShapes nestedShapes =
-                        shape.nestedShapes().apply(labels.stream().map(Label::text).toList());
+                BlockShapes nestedShapes = shape.nestedShapes()
+                        .apply(labels.stream().map(Label::text).toList());
                 Body body = convertBody(toAttributes(object), nestedShapes, object.range());
                 SourceRange header =
                         labels.isEmpty() ? type.nameRange() : labels.getLast().range();

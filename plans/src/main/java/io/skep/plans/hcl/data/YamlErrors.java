@@ -30,7 +30,8 @@ final class YamlErrors {
                 return entry.getValue() + contextHint(problem);
             }
         }
-        return parserMessage.substring(0, 1).toUpperCase(Locale.ROOT) + parserMessage.substring(1) + "." + contextHint(problem);
+        return parserMessage.substring(0, 1).toUpperCase(Locale.ROOT) + parserMessage.substring(1) + "."
+                + contextHint(problem);
     }
 
     static SourceRange range(MarkedYamlEngineException problem, SourceFile source, CodePoints offsets) {
@@ -69,9 +70,12 @@ final class YamlErrors {
         explanations.put(
                 "mapping values are not allowed here",
                 "A second \"key: value\" cannot start here. Put text that contains \": \" in quotes, or check the indentation.");
-        explanations.put("could not find expected ':'", "A key above this line is not followed by a colon. " + ENTRY_SYNTAX_HINT);
+        explanations.put(
+                "could not find expected ':'",
+                "A key above this line is not followed by a colon. " + ENTRY_SYNTAX_HINT);
         explanations.put("expected ',' or ']'", "The list is missing a comma or its closing \"]\" before this point.");
-        explanations.put("expected ',' or '}'", "The mapping is missing a comma or its closing \"}\" before this point.");
+        explanations.put(
+                "expected ',' or '}'", "The mapping is missing a comma or its closing \"}\" before this point.");
         explanations.put(
                 "expected <block end>",
                 "This line does not match the structure above it. Check its indentation, and that a colon follows each key.");

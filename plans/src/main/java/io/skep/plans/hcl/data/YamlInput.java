@@ -111,9 +111,11 @@ public final class YamlInput {
         try {
             for (int count = 0; scanner.hasNext(); count++) {
                 Token token = scanner.next();
-                int start = offsets.charOffset(token.getStartMark().orElseThrow().getIndex());
+                int start =
+                        offsets.charOffset(token.getStartMark().orElseThrow().getIndex());
                 if (token instanceof ScalarToken scalar) {
-                    int end = offsets.charOffset(scalar.getEndMark().orElseThrow().getIndex());
+                    int end =
+                            offsets.charOffset(scalar.getEndMark().orElseThrow().getIndex());
                     boolean block = scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED;
                     int from = block ? Math.min(endOfLine(text, start), end) : start;
                     text.getChars(from, end, result, from);

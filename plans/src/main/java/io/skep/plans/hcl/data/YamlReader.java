@@ -26,8 +26,7 @@ final class YamlReader {
             tree = new YamlTree(source, offsets, diagnostics);
             body = MappingEntries.toBody(tree.root(), fileRange, diagnostics);
         } catch (MarkedYamlEngineException e) {
-            diagnostics.error(
-                    "Invalid YAML", YamlErrors.explain(e, source), YamlErrors.range(e, source, offsets));
+            diagnostics.error("Invalid YAML", YamlErrors.explain(e, source), YamlErrors.range(e, source, offsets));
         } catch (ReaderException e) {
             int offset = offsets.charOffset(e.getPosition());
             diagnostics.error(

@@ -51,7 +51,8 @@ final class YamlScalars {
         if (!tag.equals(TAG_PREFIX + actual)) {
             diagnostics.error(
                     "Invalid tag",
-                    "The tag \"" + tag.replace(TAG_PREFIX, "!!") + "\" is unknown or does not match this value. Tags are not needed here.",
+                    "The tag \"" + tag.replace(TAG_PREFIX, "!!")
+                            + "\" is unknown or does not match this value. Tags are not needed here.",
                     range);
         }
     }
@@ -69,7 +70,9 @@ final class YamlScalars {
         }
         if (NON_FINITE.matcher(value).matches()) {
             diagnostics.error(
-                    "Not a number", "Infinity and NaN are not supported. If this is a string, put it in quotes.", range);
+                    "Not a number",
+                    "Infinity and NaN are not supported. If this is a string, put it in quotes.",
+                    range);
         }
         return DECIMAL.matcher(value).matches() ? decimal(value, range) : text(scalar, range);
     }

@@ -115,8 +115,9 @@ final class YamlTree extends YamlComposer<Expression> {
         int start = event.getStartMark()
                 .map(mark -> offsets.charOffset(mark.getIndex()))
                 .orElse(0);
-        int end =
-                event.getEndMark().map(mark -> offsets.charOffset(mark.getIndex())).orElse(start);
+        int end = event.getEndMark()
+                .map(mark -> offsets.charOffset(mark.getIndex()))
+                .orElse(start);
         while (end > start && Character.isWhitespace(source.text().charAt(end - 1))) {
             end--;
         }

@@ -94,7 +94,9 @@ public final class DiagnosticRenderer {
 
     /** Returns the part of an overlong line where the problem starts. */
     private static String excerpt(String line, int lineNumber, SourceRange range) {
-        int start = lineNumber == range.start().line() ? charOffset(line, range.start().column()) : 0;
+        int start = lineNumber == range.start().line()
+                ? charOffset(line, range.start().column())
+                : 0;
         int end = Math.min(line.length(), start + MAX_LINE_LENGTH);
         return (start > 0 ? "..." : "") + line.substring(start, end) + (end < line.length() ? "..." : "");
     }
@@ -107,7 +109,8 @@ public final class DiagnosticRenderer {
         int start = lineNumber == range.start().line()
                 ? charOffset(line, range.start().column())
                 : line.length() - line.stripLeading().length();
-        int end = lineNumber == range.end().line() ? charOffset(line, range.end().column()) : line.length();
+        int end =
+                lineNumber == range.end().line() ? charOffset(line, range.end().column()) : line.length();
         StringBuilder margin = new StringBuilder();
         for (char c : line.substring(0, start).toCharArray()) {
             margin.append(c == '\t' ? "\t" : TerminalWidth.spacesFor(c));

@@ -40,7 +40,8 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** Returns whether at least one diagnostic is an error rather than a warning. */
     public boolean hasErrors() {
-        return !collected.isEmpty() && collected.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
+        return !collected.isEmpty()
+                && collected.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
     }
 
     public boolean isEmpty() {

@@ -84,7 +84,8 @@ final class AccessEvaluator {
     }
 
     private static Value resolveMember(Root.Group group, GetAttribute access, Scope scope, Optional<Value> element) {
-        return group.member(access.name(), element).orElseThrow(() -> missingMember(group, access.name(), access, scope));
+        return group.member(access.name(), element)
+                .orElseThrow(() -> missingMember(group, access.name(), access, scope));
     }
 
     private static Value evaluateAttribute(Value source, GetAttribute access, Scope scope) {
@@ -114,15 +115,21 @@ final class AccessEvaluator {
     }
 
     static EvaluationFailure unknownName(String name, SourceRange range, Scope scope) {
-        Diagnostic diagnostic = Diagnostic.error("Unknown name", "The name \"" + name + "\" is not defined in this scope.", range);
-        return new EvaluationFailure(List.of(
-                NameSuggester.hint(name, scope.names()).map(diagnostic::withHint).orElse(diagnostic)));
+        Diagnostic diagnostic =
+                Diagnostic.error("Unknown name", "The name \"" + name + "\" is not defined in this scope.", range);
+        return new EvaluationFailure(List.of(NameSuggester.hint(name, scope.names())
+                .map(diagnostic::withHint)
+                .orElse(diagnostic)));
     }
 
     static EvaluationFailure missingMember(Root.Group group, String name, Expression node, Scope scope) {
         SourceRange range = node instanceof GetAttribute access ? access.nameRange() : node.range();
         Diagnostic diagnostic = Diagnostic.error("Unknown " + group.noun(), group.missing(name), range);
         return EvaluationFailures.of(
-                NameSuggester.hint(name, group.members()).map(diagnostic::withHint).orElse(diagnostic), node, scope);
+                NameSuggester.hint(name, group.members())
+                        .map(diagnostic::withHint)
+                        .orElse(diagnostic),
+                node,
+                scope);
     }
 }

@@ -29,7 +29,8 @@ final class Arithmetic {
 
     static Value applyUnary(UnaryOperator operator, Value operand) {
         return switch (operator) {
-            case NEGATE -> new Numeric(requireNumber(operator.symbol(), operand, 0).negate());
+            case NEGATE ->
+                new Numeric(requireNumber(operator.symbol(), operand, 0).negate());
             case NOT -> new Bool(!requireBool(operator.symbol(), operand));
         };
     }
@@ -40,7 +41,10 @@ final class Arithmetic {
             case NOT_EQUAL -> new Bool(!left.equals(right));
             case OR, AND -> throw new IllegalArgumentException(operator.symbol() + " is a short-circuit operator");
             case GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
-                applyNumeric(operator, requireNumber(operator.symbol(), left, 0), requireNumber(operator.symbol(), right, 1));
+                applyNumeric(
+                        operator,
+                        requireNumber(operator.symbol(), left, 0),
+                        requireNumber(operator.symbol(), right, 1));
         };
     }
 
@@ -53,7 +57,9 @@ final class Arithmetic {
             case ADD -> requireWithinLimit(correctRounding(left.add(right), left, right));
             case SUBTRACT -> requireWithinLimit(correctRounding(left.subtract(right), left, right));
             case MULTIPLY -> requireWithinLimit(correctRounding(left.multiply(right), left, right));
-            case DIVIDE -> requireWithinLimit(correctRounding(left.divide(requireNonZero(right), divisionContext(left, right)), left, right));
+            case DIVIDE ->
+                requireWithinLimit(
+                        correctRounding(left.divide(requireNonZero(right), divisionContext(left, right)), left, right));
             case MODULO -> requireWithinLimit(left.remainder(requireNonZero(right)));
             case OR, AND, EQUAL, NOT_EQUAL -> throw new IllegalArgumentException(operator.symbol() + " is not numeric");
         };
@@ -74,7 +80,9 @@ final class Arithmetic {
 
     private static MathContext divisionContext(BigDecimal left, BigDecimal right) {
         int digits = left.precision() + right.precision();
-        return digits <= QUOTIENT_PRECISION.getPrecision() ? QUOTIENT_PRECISION : new MathContext(digits, RoundingMode.HALF_EVEN);
+        return digits <= QUOTIENT_PRECISION.getPrecision()
+                ? QUOTIENT_PRECISION
+                : new MathContext(digits, RoundingMode.HALF_EVEN);
     }
 
     private static BigDecimal requireNonZero(BigDecimal right) {
@@ -86,7 +94,8 @@ final class Arithmetic {
 
     private static Numeric requireWithinLimit(BigDecimal number) {
         if (!Conversions.isWithinLimit(number)) {
-            throw OperandException.of("Number too large", "A number can have at most " + Conversions.MAX_DIGITS + " digits.");
+            throw OperandException.of(
+                    "Number too large", "A number can have at most " + Conversions.MAX_DIGITS + " digits.");
         }
         return new Numeric(number);
     }
@@ -106,7 +115,8 @@ final class Arithmetic {
     private static OperandException invalidOperand(String symbol, Value value, int operand, String expected) {
         String actual = value instanceof Nothing
                 ? "null"
-                : ValuePrinter.describeType(value) + (value instanceof Value.Text ? " that cannot be converted to " + expected : "");
+                : ValuePrinter.describeType(value)
+                        + (value instanceof Value.Text ? " that cannot be converted to " + expected : "");
         return OperandException.forOperand(
                 operand,
                 "Invalid operand",

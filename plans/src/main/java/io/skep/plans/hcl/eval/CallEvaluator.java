@@ -127,7 +127,8 @@ final class CallEvaluator {
         return Conversions.toList(last)
                 .orElseThrow(() -> EvaluationFailures.of(
                         "Invalid expanding argument",
-                        "The argument before \"...\" must be a list or set, but it is " + ValuePrinter.describeType(last) + ".",
+                        "The argument before \"...\" must be a list or set, but it is "
+                                + ValuePrinter.describeType(last) + ".",
                         argument.range(),
                         argument,
                         scope));
@@ -145,7 +146,9 @@ final class CallEvaluator {
         return new EvaluationFailure(List.of(
                 advice != null
                         ? diagnostic
-                        : NameSuggester.hint(name, names()).map(diagnostic::withHint).orElse(diagnostic)));
+                        : NameSuggester.hint(name, names())
+                                .map(diagnostic::withHint)
+                                .orElse(diagnostic)));
     }
 
     /** Rejects a call that has a different number of arguments or that expands its last argument. */
@@ -153,7 +156,10 @@ final class CallEvaluator {
         if (call.arguments().size() != expected || call.expandFinal()) {
             throw EvaluationFailures.withoutValues(
                     "Wrong number of function arguments",
-                    "The function \"" + call.name() + "\" takes " + (expected == 1 ? "1 argument" : expected + " arguments") + ", but the call has " + call.arguments().size() + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
+                    "The function \"" + call.name() + "\" takes "
+                            + (expected == 1 ? "1 argument" : expected + " arguments") + ", but the call has "
+                            + call.arguments().size()
+                            + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
                     call.range());
         }
     }

@@ -52,11 +52,13 @@ final class Captures {
         try {
             boolean isPlain = call.arguments().stream()
                     .map(argument -> evaluator.evaluateOrThrow(argument, scope))
-                    .noneMatch(argument -> OpaqueValues.containsUnknown(argument) || OpaqueValues.containsSecret(argument));
+                    .noneMatch(argument ->
+                            OpaqueValues.containsUnknown(argument) || OpaqueValues.containsSecret(argument));
             if (isPlain) {
                 captured.putLeaf(ExpressionPrinter.print(call), evaluator.evaluateOrThrow(call, scope));
             } else {
-                call.arguments().forEach(argument -> ReferenceFinder.findAll(argument).forEach(this::capture));
+                call.arguments()
+                        .forEach(argument -> ReferenceFinder.findAll(argument).forEach(this::capture));
             }
         } catch (EvaluationFailure _) {
             // Nothing to capture: the call is inside try or can, or in a branch that is not taken, and will be again on
@@ -98,7 +100,8 @@ final class Captures {
             Optional<String> key = switch (step) {
                 case ReferenceFinder.Step.Name(String name) -> Optional.of(name);
                 case ReferenceFinder.Step.Key(Expression keyExpression) ->
-                    Conversions.toText(evaluator.evaluateOrThrow(keyExpression, scope)).map(Value.Text::text);
+                    Conversions.toText(evaluator.evaluateOrThrow(keyExpression, scope))
+                            .map(Value.Text::text);
             };
             if (key.isEmpty()) {
                 break;

@@ -52,7 +52,8 @@ final class CollectionEvaluator {
 
     Value evaluateObject(ObjectConstructor object, Scope scope) {
         List<EvaluationFailure> failures = new ArrayList<>();
-        ObjectBuilder builder = new ObjectBuilder(object.requiresUniqueKeys() ? DuplicateKeys.REJECT : DuplicateKeys.LAST_WINS);
+        ObjectBuilder builder =
+                new ObjectBuilder(object.requiresUniqueKeys() ? DuplicateKeys.REJECT : DuplicateKeys.LAST_WINS);
         for (ObjectEntry entry : object.entries()) {
             try {
                 Value key = evaluator.evaluateOrThrow(entry.key(), scope);
@@ -64,7 +65,13 @@ final class CollectionEvaluator {
         if (!failures.isEmpty()) {
             throw EvaluationFailures.combine(failures);
         }
-        return finish(object, scope, builder.build(), builder.hasUnknownKey(), builder.hasSensitiveKey(), builder.keysAndValues());
+        return finish(
+                object,
+                scope,
+                builder.build(),
+                builder.hasUnknownKey(),
+                builder.hasSensitiveKey(),
+                builder.keysAndValues());
     }
 
     Value evaluateForTuple(ForTuple loop, Scope scope) {
@@ -106,7 +113,13 @@ final class CollectionEvaluator {
                 builder.put(key, value, loop.key(), loopScope);
             }
         }
-        return finish(loop, scope, builder.build(), builder.hasUnknownKey(), secret || builder.hasSensitiveKey(), builder.keysAndValues());
+        return finish(
+                loop,
+                scope,
+                builder.build(),
+                builder.hasUnknownKey(),
+                secret || builder.hasSensitiveKey(),
+                builder.keysAndValues());
     }
 
     Value evaluateSplat(Expression node, Expression sourceExpression, Expression each, Scope scope) {
@@ -152,7 +165,8 @@ final class CollectionEvaluator {
         if (OpaqueValues.containsUnknown(value)) {
             throw EvaluationFailures.of(
                     "Condition known only after apply",
-                    "The elements of a collection must be known at plan time, but this condition depends on " + UnknownDescription.describe(value) + ".",
+                    "The elements of a collection must be known at plan time, but this condition depends on "
+                            + UnknownDescription.describe(value) + ".",
                     condition.range(),
                     condition,
                     scope);
@@ -162,6 +176,8 @@ final class CollectionEvaluator {
     }
 
     private static boolean isTrue(Value condition) {
-        return Conversions.toBool(OpaqueValues.reveal(condition)).map(Value.Bool::truth).orElse(false);
+        return Conversions.toBool(OpaqueValues.reveal(condition))
+                .map(Value.Bool::truth)
+                .orElse(false);
     }
 }

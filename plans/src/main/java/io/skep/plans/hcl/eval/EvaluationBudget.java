@@ -38,7 +38,8 @@ final class EvaluationBudget {
                 if (count > MAX_NESTED_ELEMENTS) {
                     throw EvaluationFailures.withoutValues(
                             "Collection too large",
-                            "A list or object can have at most " + MAX_NESTED_ELEMENTS + " elements, including nested elements.",
+                            "A list or object can have at most " + MAX_NESTED_ELEMENTS
+                                    + " elements, including nested elements.",
                             range);
                 }
                 charge(count, range);

@@ -156,7 +156,8 @@ public final class Evaluator {
     }
 
     private static Value evaluateNumber(Literal.Decimal decimal) {
-        Numeric number = decimal.hasRadixPrefix() ? new Numeric(decimal.value()) : Numeric.spelled(decimal.sourceText());
+        Numeric number =
+                decimal.hasRadixPrefix() ? new Numeric(decimal.value()) : Numeric.spelled(decimal.sourceText());
         if (!Conversions.isWithinLimit(number)) {
             throw EvaluationFailures.withoutValues(
                     "Number too large",

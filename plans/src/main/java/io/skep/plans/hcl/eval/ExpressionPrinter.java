@@ -60,18 +60,21 @@ public final class ExpressionPrinter {
             case FunctionCall call ->
                 call.name() + "(" + formatList(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
             case Unary unary -> unary.operator().symbol() + format(unary.operand());
-            case Binary binary -> format(binary.left()) + " " + binary.operator().symbol() + " " + format(binary.right());
+            case Binary binary ->
+                format(binary.left()) + " " + binary.operator().symbol() + " " + format(binary.right());
             case Conditional conditional ->
-                format(conditional.condition()) + " ? " + format(conditional.whenTrue()) + " : " + format(conditional.whenFalse());
+                format(conditional.condition()) + " ? " + format(conditional.whenTrue()) + " : "
+                        + format(conditional.whenFalse());
             case TupleConstructor tuple -> "[" + formatList(tuple.items()) + "]";
             case ObjectConstructor object ->
                 object.entries().stream().map(this::formatEntry).collect(Collectors.joining(", ", "{", "}"));
             case ForTuple loop ->
-                "[" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.value())
-                        + formatCondition(loop.condition()) + "]";
+                "[" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection())
+                        + format(loop.value()) + formatCondition(loop.condition()) + "]";
             case ForObject loop ->
-                "{" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.key()) + " => "
-                        + format(loop.value()) + (loop.grouping() ? "..." : "") + formatCondition(loop.condition()) + "}";
+                "{" + formatLoopHeader(loop.keyVariable(), loop.valueVariable(), loop.collection()) + format(loop.key())
+                        + " => " + format(loop.value()) + (loop.grouping() ? "..." : "")
+                        + formatCondition(loop.condition()) + "}";
             case Parentheses parentheses -> "(" + format(parentheses.inner()) + ")";
         };
     }

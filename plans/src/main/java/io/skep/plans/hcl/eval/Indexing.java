@@ -38,33 +38,42 @@ final class Indexing {
                         0,
                         INVALID_INDEX,
                         "The elements of a set have no index. Convert the set with tolist(...) first.");
-            case Nothing _ -> throw OperandException.forOperand(0, INVALID_INDEX, "This value is null, so it has no elements.");
+            case Nothing _ ->
+                throw OperandException.forOperand(0, INVALID_INDEX, "This value is null, so it has no elements.");
             case Text _, Numeric _, Bool _, Later _, Secret _, Masked _ ->
                 throw OperandException.forOperand(
-                        0, INVALID_INDEX, "This value is " + ValuePrinter.describeType(collection) + ", which has no elements.");
+                        0,
+                        INVALID_INDEX,
+                        "This value is " + ValuePrinter.describeType(collection) + ", which has no elements.");
         };
     }
 
     static OperandException unsupportedAttribute(Value value, String name) {
         String summary = "Unsupported attribute";
         return switch (value) {
-            case Nothing _ -> OperandException.of(summary, "This value is null, so it has no attribute \"" + name + "\".");
+            case Nothing _ ->
+                OperandException.of(summary, "This value is null, so it has no attribute \"" + name + "\".");
             case Items _, Unique _ ->
                 OperandException.of(
                                 summary,
                                 "This value is " + ValuePrinter.describeType(value) + ", which has no attributes.")
-                        .withHint("Write [*]." + name + " to read the attribute of every element, or [0]." + name + " to read it from one.");
+                        .withHint("Write [*]." + name + " to read the attribute of every element, or [0]." + name
+                                + " to read it from one.");
             case Text _, Numeric _, Bool _, Entries _, Later _, Secret _, Masked _ ->
-                OperandException.of(summary, "This value is " + ValuePrinter.describeType(value) + ", which has no attributes.");
+                OperandException.of(
+                        summary, "This value is " + ValuePrinter.describeType(value) + ", which has no attributes.");
         };
     }
 
     private static Value listElement(List<Value> items, Value key) {
         Numeric number = Conversions.toNumber(key)
                 .orElseThrow(() -> OperandException.forOperand(
-                        1, INVALID_INDEX, "A list index must be a number, but it is " + ValuePrinter.describeType(key) + "."));
+                        1,
+                        INVALID_INDEX,
+                        "A list index must be a number, but it is " + ValuePrinter.describeType(key) + "."));
         if (number.whole().isEmpty() && number.number().scale() > 0) {
-            throw OperandException.forOperand(1, INVALID_INDEX, "A list index must be a whole number, but it has a fractional part.");
+            throw OperandException.forOperand(
+                    1, INVALID_INDEX, "A list index must be a whole number, but it has a fractional part.");
         }
         long index = number.whole().orElse(-1);
         if (index < 0 || index >= items.size()) {
@@ -85,11 +94,15 @@ final class Indexing {
     private static Value objectElement(Entries entries, Value key) {
         String name = Conversions.toText(key)
                 .orElseThrow(() -> OperandException.forOperand(
-                        1, INVALID_INDEX, "An object key must be a string, but it is " + ValuePrinter.describeType(key) + "."))
+                        1,
+                        INVALID_INDEX,
+                        "An object key must be a string, but it is " + ValuePrinter.describeType(key) + "."))
                 .text();
         if (!entries.entries().containsKey(name)) {
-            throw OperandException.forOperand(1, INVALID_INDEX, "This object has no element " + ValuePrinter.quote(name) + ".")
-                    .withHint(NameSuggester.hint(name, entries.entries().keySet()).orElse(null));
+            throw OperandException.forOperand(
+                            1, INVALID_INDEX, "This object has no element " + ValuePrinter.quote(name) + ".")
+                    .withHint(
+                            NameSuggester.hint(name, entries.entries().keySet()).orElse(null));
         }
         return entries.get(name);
     }

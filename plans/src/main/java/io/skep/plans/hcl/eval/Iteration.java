@@ -30,7 +30,8 @@ record Iteration(Value key, Value value) {
             Source source = Captures.captureSource(evaluator, expression, scope);
             List<Iteration> iterations = overPlain(inner, expression, scope);
             List<Iteration> sensitiveIterations = new ArrayList<>();
-            iterations.forEach(iteration -> sensitiveIterations.add(iteration.toSensitive(inner, sensitiveIterations.size(), source)));
+            iterations.forEach(iteration ->
+                    sensitiveIterations.add(iteration.toSensitive(inner, sensitiveIterations.size(), source)));
             return sensitiveIterations;
         }
         return overPlain(collection, expression, scope);
@@ -69,7 +70,8 @@ record Iteration(Value key, Value value) {
                 items.forEach(item -> iterations.add(new Iteration(Values.number(iterations.size()), item)));
             case Unique(var members) ->
                 members.forEach(member -> iterations.add(new Iteration(new Text(member), new Text(member))));
-            case Entries(var entries) -> entries.forEach((key, value) -> iterations.add(new Iteration(new Text(key), value)));
+            case Entries(var entries) ->
+                entries.forEach((key, value) -> iterations.add(new Iteration(new Text(key), value)));
             case Nothing _ ->
                 throw EvaluationFailures.of(
                         "Iteration over null",
@@ -80,7 +82,8 @@ record Iteration(Value key, Value value) {
             case Text _, Value.Numeric _, Value.Bool _, Value.Later _, Secret _, Value.Masked _ ->
                 throw EvaluationFailures.of(
                         "Iteration over a non-iterable value",
-                        "Only lists, sets and objects can be iterated over, but this value is " + ValuePrinter.describeType(collection) + ".",
+                        "Only lists, sets and objects can be iterated over, but this value is "
+                                + ValuePrinter.describeType(collection) + ".",
                         expression.range(),
                         expression,
                         scope);

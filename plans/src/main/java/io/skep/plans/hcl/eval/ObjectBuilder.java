@@ -63,7 +63,8 @@ final class ObjectBuilder {
     /** Adds a value to the group of its key and returns the group as a list. */
     Value addToGroup(Value key, Value value, Map<String, List<Value>> groups) {
         grouping = true;
-        String name = Conversions.toText(OpaqueValues.reveal(key)).map(Text::text).orElse("");
+        String name =
+                Conversions.toText(OpaqueValues.reveal(key)).map(Text::text).orElse("");
         List<Value> group = groups.computeIfAbsent(name, _ -> new ArrayList<>());
         group.add(value);
         return new Items(group);

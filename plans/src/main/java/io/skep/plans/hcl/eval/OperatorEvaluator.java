@@ -141,7 +141,8 @@ final class OperatorEvaluator {
         Optional<Value> unified = Unification.unifyWith(selected, other);
         return unified.orElseThrow(() -> EvaluationFailures.of(
                 "Inconsistent conditional result types",
-                "The two results must have the same type, but one is " + ValuePrinter.describeType(selected) + " and the other is " + ValuePrinter.describeType(other) + ".",
+                "The two results must have the same type, but one is " + ValuePrinter.describeType(selected)
+                        + " and the other is " + ValuePrinter.describeType(other) + ".",
                 conditional.range(),
                 conditional,
                 scope));

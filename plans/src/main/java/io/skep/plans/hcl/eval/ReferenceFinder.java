@@ -202,7 +202,8 @@ public final class ReferenceFinder {
         }
     }
 
-    private void addReference(String root, List<Step> reversedPath, Expression node, Set<String> bound, boolean inSensitive) {
+    private void addReference(
+            String root, List<Step> reversedPath, Expression node, Set<String> bound, boolean inSensitive) {
         if (!bound.contains(root)) {
             List<Step> path = new ArrayList<>(reversedPath);
             Collections.reverse(path);

@@ -49,7 +49,8 @@ final class SensitiveCalls {
         if (!reevaluating && !OpaqueValues.containsSecret(value) && isStoredInPlainText(argument, scope, visited)) {
             throw new EvaluationFailure(List.of(Diagnostic.error(
                             "Secret in the topology",
-                            "This value comes from the topology's files or from a variable that is not sensitive." + " Plans store both in plain text, so the value would not stay secret.",
+                            "This value comes from the topology's files or from a variable that is not sensitive."
+                                    + " Plans store both in plain text, so the value would not stay secret.",
                             call.nameRange())
                     .withHint(
                             "Pass it as a variable with sensitive = true, or read it with sensitive(file(\"...\")).")));
@@ -59,12 +60,16 @@ final class SensitiveCalls {
 
     Value nonsensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
-        return OpaqueValues.containsUnknown(value) ? strict.defer(call, scope, List.of(value)) : OpaqueValues.reveal(value);
+        return OpaqueValues.containsUnknown(value)
+                ? strict.defer(call, scope, List.of(value))
+                : OpaqueValues.reveal(value);
     }
 
     Value isSensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
-        return OpaqueValues.isUnknown(value) ? strict.defer(call, scope, List.of(value)) : new Bool(value instanceof Secret);
+        return OpaqueValues.isUnknown(value)
+                ? strict.defer(call, scope, List.of(value))
+                : new Bool(value instanceof Secret);
     }
 
     private Value evaluateSoleArgument(FunctionCall call, Scope scope) {
@@ -82,7 +87,8 @@ final class SensitiveCalls {
                 && finder.references().stream().allMatch(reference -> isStoredInPlainText(reference, scope, visited));
     }
 
-    private static boolean isStoredInPlainText(ReferenceFinder.Reference reference, Scope scope, Set<Expression> visited) {
+    private static boolean isStoredInPlainText(
+            ReferenceFinder.Reference reference, Scope scope, Set<Expression> visited) {
         return switch (scope.find(reference.root()).orElse(null)) {
             case null -> true;
             case Root.Plain(Value value) -> !OpaqueValues.containsSecret(value) && !OpaqueValues.containsUnknown(value);

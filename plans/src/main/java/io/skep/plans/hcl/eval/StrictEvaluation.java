@@ -48,14 +48,16 @@ final class StrictEvaluation {
         boolean isSensitive = operands.stream()
                 .anyMatch(value -> depth == Depth.DEEP ? OpaqueValues.containsSecret(value) : value instanceof Secret);
         boolean deep = isSensitive || depth == Depth.DEEP;
-        if (operands.stream().anyMatch(value -> deep ? OpaqueValues.containsUnknown(value) : OpaqueValues.isUnknown(value))) {
+        if (operands.stream()
+                .anyMatch(value -> deep ? OpaqueValues.containsUnknown(value) : OpaqueValues.isUnknown(value))) {
             return defer(node, scope, operands);
         }
         if (!isSensitive) {
             return run(node, operandExpressions, scope, operands, operation);
         }
         List<Value> revealed = operands.stream().map(OpaqueValues::reveal).toList();
-        return wrapSensitive(node, scope, runRedacted(node, () -> run(node, operandExpressions, scope, revealed, operation)));
+        return wrapSensitive(
+                node, scope, runRedacted(node, () -> run(node, operandExpressions, scope, revealed, operation)));
     }
 
     /** Returns an unknown value that depends on the same outputs as the operands. */
@@ -80,7 +82,9 @@ final class StrictEvaluation {
             return result;
         } catch (OperandException e) {
             boolean blamesOperand = e.operandIndex() >= 0 && !operandExpressions.isEmpty();
-            Expression subject = blamesOperand ? operandExpressions.get(Math.min(e.operandIndex(), operandExpressions.size() - 1)) : node;
+            Expression subject = blamesOperand
+                    ? operandExpressions.get(Math.min(e.operandIndex(), operandExpressions.size() - 1))
+                    : node;
             Diagnostic diagnostic = Diagnostic.error(e.summary(), e.detail(), subject.range());
             String hint = e.hint();
             throw EvaluationFailures.of(hint == null ? diagnostic : diagnostic.withHint(hint), node, scope);

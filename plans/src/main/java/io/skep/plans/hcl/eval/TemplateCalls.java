@@ -58,7 +58,8 @@ final class TemplateCalls {
         if (!(template instanceof Variable || template instanceof GetAttribute || template instanceof GetIndex)) {
             throw EvaluationFailures.withoutValues(
                     INVALID_ARGUMENT,
-                    "The template must be a reference, such as local.greeting. A literal template is rendered without" + " this function.",
+                    "The template must be a reference, such as local.greeting. A literal template is rendered without"
+                            + " this function.",
                     template.range());
         }
         Value text = evaluator.evaluateOrThrow(template, scope);
@@ -76,12 +77,14 @@ final class TemplateCalls {
                     "A template cannot call " + call.name() + "(). Pass the result in as a template variable instead.",
                     call.range());
         }
-        Entries bindings = validateVariables(call, variables instanceof Secret ? OpaqueValues.reveal(variables) : variables);
+        Entries bindings =
+                validateVariables(call, variables instanceof Secret ? OpaqueValues.reveal(variables) : variables);
         boolean secret = text instanceof Secret || variables instanceof Secret;
         inTemplate = true;
         try {
             Value result = secret
-                    ? StrictEvaluation.runRedacted(call, () -> parseAndEvaluate(call, OpaqueValues.reveal(text), bindings, name))
+                    ? StrictEvaluation.runRedacted(
+                            call, () -> parseAndEvaluate(call, OpaqueValues.reveal(text), bindings, name))
                     : parseAndEvaluate(call, text, bindings, name);
             if (!secret) {
                 return result;
@@ -112,7 +115,8 @@ final class TemplateCalls {
         if (!(variables instanceof Entries entries)) {
             throw EvaluationFailures.withoutValues(
                     INVALID_ARGUMENT,
-                    "The template variables must be an object, but this argument is " + ValuePrinter.describeType(variables) + ".",
+                    "The template variables must be an object, but this argument is "
+                            + ValuePrinter.describeType(variables) + ".",
                     argument.range());
         }
         entries.entries().keySet().stream()
@@ -120,7 +124,9 @@ final class TemplateCalls {
                 .findFirst()
                 .ifPresent(name -> {
                     throw EvaluationFailures.withoutValues(
-                            INVALID_ARGUMENT, ValuePrinter.quote(name) + " is not a valid template variable name.", argument.range());
+                            INVALID_ARGUMENT,
+                            ValuePrinter.quote(name) + " is not a valid template variable name.",
+                            argument.range());
                 });
         return entries;
     }

@@ -19,7 +19,8 @@ import java.util.List;
 final class TemplateEvaluator {
 
     /** An empty part that makes the whole string sensitive. */
-    private static final Value SENSITIVE_MARKER = new Value.Secret(new Text(""), new Value.Source("\"\"", Value.Entries.NONE));
+    private static final Value SENSITIVE_MARKER =
+            new Value.Secret(new Text(""), new Value.Source("\"\"", Value.Entries.NONE));
 
     private final Evaluator evaluator;
     private final StrictEvaluation strict;
@@ -89,7 +90,8 @@ final class TemplateEvaluator {
             if (OpaqueValues.containsSecret(condition)) {
                 fragments.values.add(SENSITIVE_MARKER);
             }
-            boolean isTrue = OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
+            boolean isTrue =
+                    OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
             collect(isTrue ? directive.whenTrue() : directive.whenFalse(), scope, fragments);
         } catch (EvaluationFailure failure) {
             fragments.failures.add(failure);

@@ -10,10 +10,16 @@ final class Alignment {
 
     static void apply(List<FormatLine> lines) {
         align(lines, FormatLine::assignment, line -> FormatToken.columns(line.lead()));
-        align(lines, FormatLine::comment, line -> FormatToken.columns(line.lead()) + FormatToken.columns(line.assignment()));
+        align(
+                lines,
+                FormatLine::comment,
+                line -> FormatToken.columns(line.lead()) + FormatToken.columns(line.assignment()));
     }
 
-    private static void align(List<FormatLine> lines, Function<FormatLine, List<FormatToken>> part, ToIntFunction<FormatLine> columnsBefore) {
+    private static void align(
+            List<FormatLine> lines,
+            Function<FormatLine, List<FormatToken>> part,
+            ToIntFunction<FormatLine> columnsBefore) {
         int start = 0;
         for (int index = 0; index <= lines.size(); index++) {
             if (index == lines.size() || part.apply(lines.get(index)).isEmpty()) {
@@ -23,7 +29,10 @@ final class Alignment {
         }
     }
 
-    private static void alignGroup(List<FormatLine> lines, Function<FormatLine, List<FormatToken>> part, ToIntFunction<FormatLine> columnsBefore) {
+    private static void alignGroup(
+            List<FormatLine> lines,
+            Function<FormatLine, List<FormatToken>> part,
+            ToIntFunction<FormatLine> columnsBefore) {
         int widest = lines.stream().mapToInt(columnsBefore).max().orElse(0);
         for (FormatLine line : lines) {
             part.apply(line).getFirst().setSpacesBefore(widest - columnsBefore.applyAsInt(line) + 1);

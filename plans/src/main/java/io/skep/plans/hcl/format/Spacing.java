@@ -32,7 +32,9 @@ final class Spacing {
     private static boolean needsSpace(@Nullable FormatToken preceding, FormatToken left, FormatToken right) {
         return !isJoined(left, right)
                 && (left.is(TokenKind.COMMA)
-                        || (!isCallOrIndex(preceding, left, right) && !isUnaryOperator(preceding, left) && needsSpace(left, right)));
+                        || (!isCallOrIndex(preceding, left, right)
+                                && !isUnaryOperator(preceding, left)
+                                && needsSpace(left, right)));
     }
 
     /** Returns whether two tokens are never separated by a space, regardless of their context. */

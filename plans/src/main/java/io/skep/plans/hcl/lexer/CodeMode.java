@@ -92,7 +92,11 @@ final class CodeMode implements Lexer.Mode {
         lexer.reporter()
                 .unclosedAtEndOfInput(
                         "Unclosed template sequence",
-                        "There is no closing brace \"}\" for this \"" + lexer.text().substring(startOffset, startOffset + 2) + "\". To use these characters literally, write \"" + lexer.text().charAt(startOffset) + lexer.text().substring(startOffset, startOffset + 2) + "\".",
+                        "There is no closing brace \"}\" for this \""
+                                + lexer.text().substring(startOffset, startOffset + 2)
+                                + "\". To use these characters literally, write \""
+                                + lexer.text().charAt(startOffset)
+                                + lexer.text().substring(startOffset, startOffset + 2) + "\".",
                         startOffset,
                         startOffset + 2);
     }

@@ -59,7 +59,8 @@ public final class Escapes {
         if (replacement == null) {
             reporter.error(
                     "Invalid escape sequence",
-                    "A backslash must be followed by n, r, t, \\, \", u with four hexadecimal digits, or U with eight." + " For a literal backslash, write \"\\\\\".",
+                    "A backslash must be followed by n, r, t, \\, \", u with four hexadecimal digits, or U with eight."
+                            + " For a literal backslash, write \"\\\\\".",
                     reporter.range(offset, Math.min(offset + 2, end)));
             return Math.min(2, end - offset);
         }

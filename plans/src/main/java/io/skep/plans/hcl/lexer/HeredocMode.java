@@ -91,7 +91,9 @@ final class HeredocMode implements Lexer.Mode {
                 && (text.charAt(last) == ' ' || text.charAt(last) == '\t' || text.charAt(last) == '\r')) {
             last++;
         }
-        return last == text.length() || text.charAt(last) == '\n' ? MarkerMatch.MARKER_ONLY : MarkerMatch.MARKER_WITH_TRAILING_TEXT;
+        return last == text.length() || text.charAt(last) == '\n'
+                ? MarkerMatch.MARKER_ONLY
+                : MarkerMatch.MARKER_WITH_TRAILING_TEXT;
     }
 
     @Override
@@ -99,11 +101,17 @@ final class HeredocMode implements Lexer.Mode {
         int nearMissOffset = findMarkerWithTrailingText(lexer.text());
         String hint = nearMissOffset < 0
                 ? ""
-                : " Line " + lexer.reporter().range(nearMissOffset, nearMissOffset).start().line() + " starts with the marker but has more text after it." + " Nothing may follow the marker, not even a comma or a bracket.";
+                : " Line "
+                        + lexer.reporter()
+                                .range(nearMissOffset, nearMissOffset)
+                                .start()
+                                .line() + " starts with the marker but has more text after it."
+                        + " Nothing may follow the marker, not even a comma or a bracket.";
         lexer.reporter()
                 .unclosedAtEndOfInput(
                         "Unclosed heredoc",
-                        "The file ends before this heredoc is closed. Add a line that contains only \"" + marker + "\"." + hint,
+                        "The file ends before this heredoc is closed. Add a line that contains only \"" + marker + "\"."
+                                + hint,
                         startOffset,
                         markerEnd);
     }

@@ -55,7 +55,10 @@ public final class Lexer {
             modes.getFirst().step(this);
             if (tokens.size() > MAX_TOKENS) {
                 reporter.lexerError(
-                        "File too large", "A file may hold at most 2,000,000 names, values and symbols.", offset, offset);
+                        "File too large",
+                        "A file may hold at most 2,000,000 names, values and symbols.",
+                        offset,
+                        offset);
             }
             if (tokens.size() > MAX_TOKENS || reporter.isLimitReached()) {
                 reporter.stop();

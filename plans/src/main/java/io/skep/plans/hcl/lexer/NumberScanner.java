@@ -34,11 +34,13 @@ final class NumberScanner {
             lexer.reporter()
                     .lexerError(
                             "Invalid number",
-                            "A number consists of decimal digits, with \".\" before a fraction and \"e\" before an exponent." + " A name or unit cannot follow it directly. Write a value with a unit in quotes.",
+                            "A number consists of decimal digits, with \".\" before a fraction and \"e\" before an exponent."
+                                    + " A name or unit cannot follow it directly. Write a value with a unit in quotes.",
                             start,
                             suffixEnd);
             lexer.emit(TokenKind.INVALID, suffixEnd);
-        } else if (end - start > MAX_LENGTH || (exponentStart >= 0 && isExponentTooLarge(text.substring(exponentStart, end)))) {
+        } else if (end - start > MAX_LENGTH
+                || (exponentStart >= 0 && isExponentTooLarge(text.substring(exponentStart, end)))) {
             lexer.reporter()
                     .lexerError(
                             "Number out of range",

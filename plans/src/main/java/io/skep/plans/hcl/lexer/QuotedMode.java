@@ -6,7 +6,8 @@ package io.skep.plans.hcl.lexer;
  */
 final class QuotedMode implements Lexer.Mode {
     private static final String UNCLOSED_DETAIL =
-            "There is no closing quote (\") before the end of the line. A quoted string cannot span lines." + " Write \"\\n\" for a line break, or use a heredoc (<<EOT) for multi-line text.";
+            "There is no closing quote (\") before the end of the line. A quoted string cannot span lines."
+                    + " Write \"\\n\" for a line break, or use a heredoc (<<EOT) for multi-line text.";
 
     private final int startOffset;
 

@@ -25,7 +25,8 @@ final class SymbolScanner {
             (int) '$',
             "Outside a string, a reference is written without \"${\" and \"}\", for example var.name.",
             (int) '\r',
-            "A carriage return without a line feed is not a valid line ending." + " Save the file with LF or CRLF line endings.",
+            "A carriage return without a line feed is not a valid line ending."
+                    + " Save the file with LF or CRLF line endings.",
             0xFEFF,
             "A byte order mark is allowed only at the start of a file.",
             0xA0,

@@ -28,7 +28,8 @@ final class AttributeParser {
         String text = name instanceof Literal.Text literal ? literal.value() : "";
         Diagnostic diagnostic = Diagnostic.error(
                 "Quoted attribute name", "Attribute and block names must not be quoted.", name.range());
-        context.reporter.add(Identifiers.isIdentifier(text) ? diagnostic.withHint("Did you mean " + text + "?") : diagnostic);
+        context.reporter.add(
+                Identifiers.isIdentifier(text) ? diagnostic.withHint("Did you mean " + text + "?") : diagnostic);
         return parseValue(text, name.range());
     }
 
@@ -51,7 +52,8 @@ final class AttributeParser {
         } else if (sign.kind() == TokenKind.DOT || (sign.kind() == TokenKind.BRACKET_OPEN && isIndex())) {
             throw context.fail(Diagnostic.error(
                     "Invalid attribute name",
-                    "Expected a single name. You cannot set parts of \"" + name + "\" individually. Set the whole value, or use a block.",
+                    "Expected a single name. You cannot set parts of \"" + name
+                            + "\" individually. Set the whole value, or use a block.",
                     context.range(sign)));
         } else {
             throw context.fail(missingEqualsSign(name, sign));
@@ -70,8 +72,10 @@ final class AttributeParser {
         Diagnostic diagnostic = Diagnostic.error(
                 "Missing equals sign",
                 atEndOfItem
-                        ? "A name alone is not valid. Write \"" + name + " = value\" for an attribute, or \"" + name + " { ... }\" for a block."
-                        : "An attribute is written \"" + name + " = value\", but the name is followed by " + context.tokens.describe(found) + ".",
+                        ? "A name alone is not valid. Write \"" + name + " = value\" for an attribute, or \"" + name
+                                + " { ... }\" for a block."
+                        : "An attribute is written \"" + name + " = value\", but the name is followed by "
+                                + context.tokens.describe(found) + ".",
                 context.range(found));
         return atEndOfItem ? diagnostic : diagnostic.withHint("Did you mean " + name + " = " + restOfLine(found) + "?");
     }
@@ -98,10 +102,14 @@ final class AttributeParser {
     void reportMissingLineBreak(Token first, Token next) {
         Diagnostic diagnostic = Diagnostic.error(
                 "Missing line break",
-                "The definition of \"" + context.tokens.textOf(first) + "\" is complete here, but the line continues with " + context.tokens.describe(next) + ". Start each attribute or block on a new line, and put strings in quotes.",
+                "The definition of \"" + context.tokens.textOf(first)
+                        + "\" is complete here, but the line continues with " + context.tokens.describe(next)
+                        + ". Start each attribute or block on a new line, and put strings in quotes.",
                 context.range(next));
         boolean adjacent = context.tokens.lastRead().end() == next.start();
         context.reporter.add(
-                adjacent && !isAtItemStart() ? diagnostic.withHint("If this is a string, put it in quotes.") : diagnostic);
+                adjacent && !isAtItemStart()
+                        ? diagnostic.withHint("If this is a string, put it in quotes.")
+                        : diagnostic);
     }
 }

@@ -101,7 +101,8 @@ final class BlockParser {
         }
         throw context.fail(Diagnostic.error(
                 "Invalid block label",
-                "A label must be a literal string. It cannot contain \"${\" or \"%{\", because names are resolved" + " before values. To declare several similar blocks, use for_each.",
+                "A label must be a literal string. It cannot contain \"${\" or \"%{\", because names are resolved"
+                        + " before values. To declare several similar blocks, use for_each.",
                 label.range()));
     }
 
@@ -110,7 +111,9 @@ final class BlockParser {
         boolean atEndOfLine = found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END;
         Diagnostic diagnostic = Diagnostic.error(
                 "Missing equals sign or brace",
-                "To set an attribute, write \"" + name + " = value\". To open a block, put \"{\" on the same line. Found here: " + context.tokens.describe(found) + ".",
+                "To set an attribute, write \"" + name
+                        + " = value\". To open a block, put \"{\" on the same line. Found here: "
+                        + context.tokens.describe(found) + ".",
                 context.range(found));
         boolean looksLikeAttribute = atEndOfLine && labels.size() == 1;
         return looksLikeAttribute
@@ -146,7 +149,10 @@ final class BlockParser {
 
     private String missingBraceHint(Block block) {
         if (firstOutdentedBlock != null) {
-            return " A brace may be missing on or before line " + firstOutdentedBlock.range().end().line() + ": the brace there closes " + firstOutdentedBlock.title() + ", opened on line " + firstOutdentedBlock.range().start().line() + ", but its indentation does not match.";
+            return " A brace may be missing on or before line "
+                    + firstOutdentedBlock.range().end().line() + ": the brace there closes "
+                    + firstOutdentedBlock.title() + ", opened on line "
+                    + firstOutdentedBlock.range().start().line() + ", but its indentation does not match.";
         }
         int column = block.range().start().column();
         return block.body().blocks().stream()

@@ -24,7 +24,8 @@ final class BodyBuilder {
         if (first != null) {
             reporter.error(
                     "Attribute redefined",
-                    "The attribute \"" + attribute.name() + "\" was already set on line " + first.range().start().line() + ". Each attribute may be set only once.",
+                    "The attribute \"" + attribute.name() + "\" was already set on line "
+                            + first.range().start().line() + ". Each attribute may be set only once.",
                     attribute.nameRange());
         }
     }

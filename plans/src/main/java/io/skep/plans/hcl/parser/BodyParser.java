@@ -95,7 +95,8 @@ final class BodyParser {
             case COMMA -> {
                 context.reporter.error(
                         "Unexpected comma",
-                        "Attributes and blocks are not separated by commas. Remove the comma" + (singleLine ? "." : " and start a new line."),
+                        "Attributes and blocks are not separated by commas. Remove the comma"
+                                + (singleLine ? "." : " and start a new line."),
                         context.range(next));
                 context.tokens.read();
             }

@@ -23,9 +23,7 @@ final class CallParser {
         while (context.tokens.isAt(TokenKind.DOUBLE_COLON)) {
             context.tokens.read();
             last = context.expect(
-                    TokenKind.NAME,
-                    "Invalid function name",
-                    "Expected the rest of the function name after \"::\".");
+                    TokenKind.NAME, "Invalid function name", "Expected the rest of the function name after \"::\".");
             name.append("::").append(context.tokens.textOf(last));
         }
         Token open = context.expect(
@@ -52,7 +50,9 @@ final class CallParser {
                     context.expect(
                             TokenKind.COMMA,
                             "Missing comma",
-                            "Arguments of " + name + "(), called on line " + context.range(open).start().line() + ", must be separated by commas and followed by \")\".");
+                            "Arguments of " + name + "(), called on line "
+                                    + context.range(open).start().line()
+                                    + ", must be separated by commas and followed by \")\".");
                 }
             }
             Token close = context.tokens.read();

@@ -50,7 +50,9 @@ final class CollectionParser {
                 context.expect(
                         TokenKind.COMMA,
                         "Missing comma",
-                        "Items of the list opened on line " + context.range(open).start().line() + " must be separated by commas and followed by \"]\".");
+                        "Items of the list opened on line "
+                                + context.range(open).start().line()
+                                + " must be separated by commas and followed by \"]\".");
             }
         }
         Token close = context.tokens.read();
@@ -84,7 +86,9 @@ final class CollectionParser {
             } else if (!context.tokens.isAt(TokenKind.BRACE_CLOSE)) {
                 throw context.fail(
                         "Missing comma",
-                        "Entries of the object opened on line " + context.range(open).start().line() + " must be separated by commas or line breaks and followed by \"}\".");
+                        "Entries of the object opened on line "
+                                + context.range(open).start().line()
+                                + " must be separated by commas or line breaks and followed by \"}\".");
             }
         }
         Token close = context.tokens.read();
@@ -137,7 +141,8 @@ final class CollectionParser {
     private ParseAbort failAmbiguousKey(Expression key) {
         return context.fail(Diagnostic.error(
                 "Ambiguous object key",
-                "To use the value of this expression as the key, put it in parentheses." + " To use it as a literal name, put it in quotes.",
+                "To use the value of this expression as the key, put it in parentheses."
+                        + " To use it as a literal name, put it in quotes.",
                 key.range()));
     }
 }

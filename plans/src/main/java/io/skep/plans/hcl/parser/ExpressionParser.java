@@ -57,7 +57,11 @@ final class ExpressionParser {
             Token operatorToken = context.tokens.read();
             Expression right = parseBinary(operator.precedence() + 1);
             left = new Binary(
-                    left, operator, context.range(operatorToken), right, left.range().to(right.range()));
+                    left,
+                    operator,
+                    context.range(operatorToken),
+                    right,
+                    left.range().to(right.range()));
             operator = nextOperator();
         }
         return left;

@@ -43,7 +43,8 @@ final class ForParser {
         context.expect(
                 TokenKind.ARROW,
                 SUMMARY,
-                "A for-expression in braces produces an object and requires \"key => value\"." + " Use brackets to produce a list.");
+                "A for-expression in braces produces an object and requires \"key => value\"."
+                        + " Use brackets to produce a list.");
         Expression value = context.expressions.parse();
         boolean grouping = context.tokens.isAt(TokenKind.ELLIPSIS);
         if (grouping) {

@@ -25,7 +25,9 @@ public final class HclSyntax {
     /** Parses a whole file of attributes and blocks. */
     public static Document parseHcl(SourceFile source, Diagnostics diagnostics) {
         Diagnostics parseDiagnostics = new Diagnostics();
-        Body body = ParseContext.ofFile(SourceFragment.of(source), parseDiagnostics).bodies.parseFile();
+        Body body = ParseContext.ofFile(SourceFragment.of(source), parseDiagnostics)
+                .bodies
+                .parseFile();
         diagnostics.addInSourceOrder(parseDiagnostics);
         return new Document(source, body);
     }

@@ -105,8 +105,9 @@ final class ParseContext {
      */
     void failIfUnclosed(Token open, String construct) {
         Token next = tokens.peek();
-        boolean atAttribute =
-                next.kind() == TokenKind.NAME && tokens.peekSecond().kind() == TokenKind.ASSIGN && !construct.equals("object");
+        boolean atAttribute = next.kind() == TokenKind.NAME
+                && tokens.peekSecond().kind() == TokenKind.ASSIGN
+                && !construct.equals("object");
         if (next.kind() == TokenKind.END || atAttribute || next.kind() == TokenKind.ASSIGN) {
             if (next.kind() == TokenKind.END && reporter.restConsumed()) {
                 throw new ParseAbort();

@@ -62,7 +62,8 @@ final class TemplateParser {
             default ->
                 throw context.fail(
                         "Invalid template directive",
-                        "Expected one of if, else, endif, for or endfor after \"%{\"." + " To use the characters \"%{\" literally, write \"%%{\".");
+                        "Expected one of if, else, endif, for or endfor after \"%{\"."
+                                + " To use the characters \"%{\" literally, write \"%%{\".");
         };
     }
 

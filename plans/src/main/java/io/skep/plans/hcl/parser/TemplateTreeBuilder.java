@@ -82,7 +82,10 @@ final class TemplateTreeBuilder {
         }
         position++;
         return new TemplatePart.IfDirective(
-                conditional.condition(), whenTrue, whenFalse, conditional.range().to(end.range()));
+                conditional.condition(),
+                whenTrue,
+                whenFalse,
+                conditional.range().to(end.range()));
     }
 
     private TemplatePart buildForDirective(TemplatePiece.For loop) {
@@ -106,7 +109,8 @@ final class TemplateTreeBuilder {
         boolean loop = directive instanceof TemplatePiece.For;
         return Diagnostic.error(
                 "Unclosed template directive",
-                "This directive has no matching \"%{ " + (loop ? "endfor" : "endif") + " }\" before the end of the template.",
+                "This directive has no matching \"%{ " + (loop ? "endfor" : "endif")
+                        + " }\" before the end of the template.",
                 directive.range());
     }
 

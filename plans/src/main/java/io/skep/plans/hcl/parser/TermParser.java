@@ -79,7 +79,6 @@ final class TermParser {
                     "Expected a value, but found " + context.tokens.describe(found) + ". " + LINE_BREAK_ADVICE,
                     context.range(found)));
         }
-        return context.fail(
-                summary, "Expected a value, such as a quoted string, a number, a name or a list.");
+        return context.fail(summary, "Expected a value, such as a quoted string, a number, a name or a list.");
     }
 }

@@ -80,7 +80,9 @@ final class TokenStream {
 
     boolean matches(Token token, String expected) {
         boolean comparable = token.kind() == TokenKind.NAME || token.kind() == TokenKind.OPERATOR;
-        return comparable && token.end() - token.start() == expected.length() && text.startsWith(expected, token.start());
+        return comparable
+                && token.end() - token.start() == expected.length()
+                && text.startsWith(expected, token.start());
     }
 
     String textOf(Token token) {

@@ -67,7 +67,8 @@ final class TraversalParser {
         }
         if (name.kind() != TokenKind.NAME) {
             String detail = name.kind() == TokenKind.QUOTE_OPEN || name.kind() == TokenKind.INTERPOLATION_OPEN
-                    ? "After a dot, write the attribute name without quotes. If the name contains other characters," + " use brackets instead of the dot: [\"name\"]."
+                    ? "After a dot, write the attribute name without quotes. If the name contains other characters,"
+                            + " use brackets instead of the dot: [\"name\"]."
                     : "Expected an attribute name after the dot, but found " + context.tokens.describe(name) + ".";
             throw context.fail(Diagnostic.error(INVALID_ATTRIBUTE_SUMMARY, detail, context.range(dot)));
         }
@@ -92,7 +93,8 @@ final class TraversalParser {
         if (!text.chars().allMatch(Character::isDigit)) {
             throw context.fail(Diagnostic.error(
                     INVALID_ATTRIBUTE_SUMMARY,
-                    "Only a single whole number may follow a dot. Use brackets to index: " + "[" + text.replace(".", "][") + "].",
+                    "Only a single whole number may follow a dot. Use brackets to index: " + "["
+                            + text.replace(".", "][") + "].",
                     range));
         }
         Expression key = new Literal.Decimal(text, range);

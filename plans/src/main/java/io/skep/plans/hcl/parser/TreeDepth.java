@@ -35,7 +35,8 @@ final class TreeDepth {
             if (node.height() > MAX_HEIGHT) {
                 throw context.fail(Diagnostic.error(
                         "Expression too long",
-                        "This expression chains more than " + MAX_HEIGHT + " operators or traversal steps. Use a list or locals to split it up.",
+                        "This expression chains more than " + MAX_HEIGHT
+                                + " operators or traversal steps. Use a list or locals to split it up.",
                         root.range()));
             }
             node.expression().children().forEach(child -> pending.push(new Node(child, node.height() + 1)));

@@ -9,7 +9,8 @@ import java.util.List;
  * @param header the range from the type to the last label, which diagnostics about the whole block underline
  * @param range from the type to the closing brace
  */
-public record Block(String type, SourceRange typeRange, List<Label> labels, Body body, SourceRange header, SourceRange range) {
+public record Block(
+        String type, SourceRange typeRange, List<Label> labels, Body body, SourceRange header, SourceRange range) {
     public Block {
         labels = List.copyOf(labels);
     }

@@ -19,7 +19,8 @@ public record Body(List<AttributeSyntax> attributes, List<Block> blocks, SourceR
 
     /** Returns the attribute with the given name, if present. */
     public Optional<AttributeSyntax> attribute(String name) {
-        for (AttributeSyntax attribute : attributes) { // Hot path, run for each name of each block: a stream would dominate the cost.
+        for (AttributeSyntax attribute :
+                attributes) { // Hot path, run for each name of each block: a stream would dominate the cost.
             if (attribute.name().equals(name)) {
                 return Optional.of(attribute);
             }

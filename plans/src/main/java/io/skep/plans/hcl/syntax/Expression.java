@@ -50,7 +50,8 @@ public sealed interface Expression
             case FunctionCall call -> call.arguments();
             case Unary unary -> List.of(unary.operand());
             case Binary binary -> List.of(binary.left(), binary.right());
-            case Conditional conditional -> List.of(conditional.condition(), conditional.whenTrue(), conditional.whenFalse());
+            case Conditional conditional ->
+                List.of(conditional.condition(), conditional.whenTrue(), conditional.whenFalse());
             case TupleConstructor tuple -> tuple.items();
             case ObjectConstructor object ->
                 object.entries().stream()

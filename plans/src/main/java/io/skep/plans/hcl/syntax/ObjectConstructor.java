@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param requiresUniqueKeys whether a duplicate key is an error, as in YAML and JSON; in HCL the last entry wins
  */
-public record ObjectConstructor(List<ObjectEntry> entries, boolean requiresUniqueKeys, SourceRange range) implements Expression {
+public record ObjectConstructor(List<ObjectEntry> entries, boolean requiresUniqueKeys, SourceRange range)
+        implements Expression {
     public ObjectConstructor {
         entries = List.copyOf(entries);
     }

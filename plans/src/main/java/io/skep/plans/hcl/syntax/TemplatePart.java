@@ -22,7 +22,8 @@ public sealed interface TemplatePart {
      * The directive {@code %{if condition}...%{else}...%{endif}}. {@code whenFalse} is empty if there is no else
      * branch.
      */
-    record IfDirective(Expression condition, List<TemplatePart> whenTrue, List<TemplatePart> whenFalse, SourceRange range)
+    record IfDirective(
+            Expression condition, List<TemplatePart> whenTrue, List<TemplatePart> whenFalse, SourceRange range)
             implements TemplatePart {
         public IfDirective {
             whenTrue = List.copyOf(whenTrue);

@@ -32,16 +32,19 @@ final class BodyNodes {
     private ObjectValueNode of(Body body, SourceRange range, List<HclNode.Label> labels) {
         List<Entry> entries = new ArrayList<>();
         for (AttributeSyntax attribute : body.attributes()) {
-            entries.add(new Entry(attribute.name(), attribute.nameRange(), expressionConverter.apply(attribute.expression())));
+            entries.add(new Entry(
+                    attribute.name(), attribute.nameRange(), expressionConverter.apply(attribute.expression())));
         }
         Map<String, List<Block>> blocksByType = new LinkedHashMap<>();
         body.blocks()
-                .forEach(block -> blocksByType.computeIfAbsent(block.type(), _ -> new ArrayList<>())
+                .forEach(block -> blocksByType
+                        .computeIfAbsent(block.type(), _ -> new ArrayList<>())
                         .add(block));
         blocksByType.forEach((type, blocks) -> {
             SourceRange typeRange = blocks.getFirst().typeRange();
             if (body.attribute(type).isPresent()) {
-                throw new HclReadException("\"" + type + "\" is defined as both an attribute and a block in the same body.", typeRange);
+                throw new HclReadException(
+                        "\"" + type + "\" is defined as both an attribute and a block in the same body.", typeRange);
             }
             entries.add(new Entry(type, typeRange, groupBlocks(blocks)));
         });
@@ -61,7 +64,8 @@ final class BodyNodes {
 
     private HclNode nestByLabel(List<Block> blocks, int depth) {
         if (depth == blocks.getFirst().labels().size()) {
-            List<HclNode> bodies = blocks.stream().<HclNode>map(this::convertBlockBody).toList();
+            List<HclNode> bodies =
+                    blocks.stream().<HclNode>map(this::convertBlockBody).toList();
             return bodies.size() == 1 ? bodies.getFirst() : new ListNode(bodies, true, rangeOf(blocks));
         }
         Map<String, List<Block>> byLabel = new LinkedHashMap<>();
@@ -69,17 +73,21 @@ final class BodyNodes {
                 block -> byLabel.computeIfAbsent(block.labels().get(depth).text(), _ -> new ArrayList<>())
                         .add(block));
         List<Entry> entries = new ArrayList<>();
-        byLabel.forEach((label, group) ->
-                entries.add(new Entry(label, group.getFirst().labels().get(depth).range(), nestByLabel(group, depth + 1))));
+        byLabel.forEach((label, group) -> entries.add(
+                new Entry(label, group.getFirst().labels().get(depth).range(), nestByLabel(group, depth + 1))));
         return new ObjectValueNode(entries, Kind.LABELS, List.of(), rangeOf(blocks));
     }
 
     private ObjectValueNode convertBlockBody(Block block) {
-        List<HclNode.Label> labels = block.labels().stream().map(BodyNodes::convertLabel).toList();
+        List<HclNode.Label> labels =
+                block.labels().stream().map(BodyNodes::convertLabel).toList();
         SourceRange bodyRange = block.body().range();
         return of(
                 block.body(),
-                new SourceRange(bodyRange.file(), openingBracePosition(bodyRange), block.range().end()),
+                new SourceRange(
+                        bodyRange.file(),
+                        openingBracePosition(bodyRange),
+                        block.range().end()),
                 labels);
     }
 

@@ -51,7 +51,11 @@ final class ExpressionNodes {
                 new ListNode(tuple.items().stream().map(this::of).toList(), false, tuple.range());
             case ObjectConstructor object
             when hasDistinctLiteralKeys(object) ->
-                new ObjectValueNode(object.entries().stream().map(this::convertEntry).toList(), Kind.VALUE, List.of(), object.range());
+                new ObjectValueNode(
+                        object.entries().stream().map(this::convertEntry).toList(),
+                        Kind.VALUE,
+                        List.of(),
+                        object.range());
             case Literal.Decimal decimal -> new Scalar(decimal.value(), decimal.range());
             default ->
                 evaluation == null && !isConstant(expression)
@@ -125,7 +129,8 @@ final class ExpressionNodes {
             case Value.Bool(boolean bool) -> new Scalar(bool, range);
             case Value.Nothing _ -> new Scalar(null, range);
             case Value.Items(List<Value> items) ->
-                new ListNode(items.stream().map(element -> toNode(element, range)).toList(), false, range);
+                new ListNode(
+                        items.stream().map(element -> toNode(element, range)).toList(), false, range);
             case Value.Unique(var members) ->
                 new ListNode(
                         members.stream()
@@ -147,7 +152,8 @@ final class ExpressionNodes {
                 throw new HclReadException(
                         "The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().",
                         range);
-            case Value.Later _, Value.Masked _ -> throw new HclReadException("The value is unknown and cannot be read.", range);
+            case Value.Later _, Value.Masked _ ->
+                throw new HclReadException("The value is unknown and cannot be read.", range);
         };
     }
 }

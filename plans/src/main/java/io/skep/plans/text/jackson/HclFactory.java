@@ -130,7 +130,12 @@ public final class HclFactory extends TextualTSFactory {
 
     @Override
     protected JsonParser _createParser(
-            ObjectReadContext readContext, IOContext ioContext, char[] content, int offset, int length, boolean recyclable) {
+            ObjectReadContext readContext,
+            IOContext ioContext,
+            char[] content,
+            int offset,
+            int length,
+            boolean recyclable) {
         return newParser(readContext, ioContext, new String(content, offset, length));
     }
 
@@ -140,16 +145,19 @@ public final class HclFactory extends TextualTSFactory {
     }
 
     private HclParser newParser(ObjectReadContext readContext, IOContext ioContext, String text) {
-        return new HclParser(readContext, ioContext, readContext.getStreamReadFeatures(_streamReadFeatures), text, evaluation);
+        return new HclParser(
+                readContext, ioContext, readContext.getStreamReadFeatures(_streamReadFeatures), text, evaluation);
     }
 
     @Override
     protected JsonGenerator _createGenerator(ObjectWriteContext writeContext, IOContext ioContext, Writer output) {
-        return new HclGenerator(writeContext, ioContext, writeContext.getStreamWriteFeatures(_streamWriteFeatures), output);
+        return new HclGenerator(
+                writeContext, ioContext, writeContext.getStreamWriteFeatures(_streamWriteFeatures), output);
     }
 
     @Override
-    protected JsonGenerator _createUTF8Generator(ObjectWriteContext writeContext, IOContext ioContext, OutputStream output) {
+    protected JsonGenerator _createUTF8Generator(
+            ObjectWriteContext writeContext, IOContext ioContext, OutputStream output) {
         return _createGenerator(writeContext, ioContext, _createWriter(ioContext, output, JsonEncoding.UTF8));
     }
 }

@@ -117,7 +117,8 @@ public final class HclGenerator extends GeneratorBase {
 
     private void endContainer(boolean matchesContext, String containerKind) {
         if (!matchesContext) {
-            throw new StreamWriteException(this, "Cannot end the " + containerKind + ": the current context is " + context.typeDesc() + ".");
+            throw new StreamWriteException(
+                    this, "Cannot end the " + containerKind + ": the current context is " + context.typeDesc() + ".");
         }
         PendingNode ended = openNodes.pop();
         context = context.clearAndGetParent();
@@ -132,7 +133,8 @@ public final class HclGenerator extends GeneratorBase {
             String text = HclFormatter.format(new SourceFile("hcl", HclPrinter.print(file)), diagnostics)
                     .orElseThrow(() -> new StreamWriteException(
                             this,
-                            "A raw value is not a valid expression: " + diagnostics.list().getFirst()));
+                            "A raw value is not a valid expression: "
+                                    + diagnostics.list().getFirst()));
             output.write(text);
         } catch (HclPrinter.UnrepresentableException e) {
             throw new StreamWriteException(this, Objects.requireNonNull(e.getMessage()));

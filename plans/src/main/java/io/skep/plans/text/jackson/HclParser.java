@@ -39,7 +39,12 @@ public final class HclParser extends ParserMinimalBase {
     private int charsCounted;
     private long bytesCounted;
 
-    HclParser(ObjectReadContext readContext, IOContext ioContext, int features, String text, @Nullable Evaluation evaluation) {
+    HclParser(
+            ObjectReadContext readContext,
+            IOContext ioContext,
+            int features,
+            String text,
+            @Nullable Evaluation evaluation) {
         super(readContext, ioContext, features);
         this.source = new SourceFile("hcl", text);
         this.evaluation = evaluation;

@@ -51,7 +51,8 @@ final class HclPrinter {
     private static boolean isLabeled(PendingNode node) {
         return switch (node) {
             case Scalar _ -> false;
-            case PendingList list -> !list.items().isEmpty() && list.items().stream().allMatch(HclPrinter::isLabeled);
+            case PendingList list ->
+                !list.items().isEmpty() && list.items().stream().allMatch(HclPrinter::isLabeled);
             case PendingObject object ->
                 !object.labels().isEmpty()
                         || (!object.entries().isEmpty()
@@ -64,7 +65,8 @@ final class HclPrinter {
         switch (node) {
             case Scalar(String text) -> {
                 if (!text.equals("null")) {
-                    throw new UnrepresentableException("The value of block \"" + type + "\" must be an object, not " + text + ".");
+                    throw new UnrepresentableException(
+                            "The value of block \"" + type + "\" must be an object, not " + text + ".");
                 }
             }
             case PendingList list -> {
@@ -95,8 +97,8 @@ final class HclPrinter {
         if (!labels.isEmpty()
                 && !keys.subList(keys.size() - common, keys.size())
                         .equals(labels.subList(labels.size() - common, labels.size()))) {
-            throw new UnrepresentableException(
-                    "The map keys " + keys + " of the \"" + type + "\" blocks do not match their labels " + labels + ".");
+            throw new UnrepresentableException("The map keys " + keys + " of the \"" + type
+                    + "\" blocks do not match their labels " + labels + ".");
         }
         out.append(type);
         (labels.size() >= keys.size() ? labels : keys)
@@ -114,7 +116,8 @@ final class HclPrinter {
         return switch (node) {
             case Scalar(String text) when text.startsWith("\"") -> text;
             case Scalar(String text) when !text.equals("null") -> HclQuoting.quote(text);
-            case Scalar _, PendingList _, PendingObject _ -> throw new UnrepresentableException("A block label must be a non-null string.");
+            case Scalar _, PendingList _, PendingObject _ ->
+                throw new UnrepresentableException("A block label must be a non-null string.");
         };
     }
 

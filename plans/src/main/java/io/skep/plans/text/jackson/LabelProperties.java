@@ -17,8 +17,8 @@ final class LabelProperties {
     static List<String> of(BeanDescription bean) {
         return bean.findProperties().stream()
                 .filter(property -> findLabelAnnotation(property) != null)
-                .sorted(Comparator.comparingInt(
-                        property -> Objects.requireNonNull(findLabelAnnotation(property)).value()))
+                .sorted(Comparator.comparingInt(property ->
+                        Objects.requireNonNull(findLabelAnnotation(property)).value()))
                 .map(BeanPropertyDefinition::getName)
                 .toList();
     }

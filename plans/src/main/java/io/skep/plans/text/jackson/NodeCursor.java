@@ -182,7 +182,8 @@ final class NodeCursor {
             case ObjectValueNode object
             when object.kind() == Kind.LABELS && labelCount > 0 ->
                 object.entries().forEach(entry -> result.addAll(collectBlocks(entry.value(), labelCount - 1)));
-            case ListNode list when list.ofBlocks() -> list.items().forEach(item -> result.addAll(collectBlocks(item, labelCount)));
+            case ListNode list
+            when list.ofBlocks() -> list.items().forEach(item -> result.addAll(collectBlocks(item, labelCount)));
             case ObjectValueNode _, ListNode _, Scalar _ -> result.add(node);
         }
         return result;

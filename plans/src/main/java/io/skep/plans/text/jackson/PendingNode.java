@@ -24,7 +24,8 @@ sealed interface PendingNode {
      * @param labels the properties marked as labels, by label index
      * @param blocks the names of the properties to write as blocks
      */
-    record PendingObject(Map<String, PendingNode> entries, Map<Integer, PendingNode> labels, List<String> blocks) implements PendingNode {
+    record PendingObject(Map<String, PendingNode> entries, Map<Integer, PendingNode> labels, List<String> blocks)
+            implements PendingNode {
         PendingObject() {
             this(new LinkedHashMap<>(), new TreeMap<>(), new ArrayList<>());
         }

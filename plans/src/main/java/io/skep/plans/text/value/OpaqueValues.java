@@ -64,7 +64,8 @@ public final class OpaqueValues {
         return predicate.test(value)
                 || switch (value) {
                     case Items(var items) -> items.stream().anyMatch(item -> anyMatch(item, predicate));
-                    case Entries(var entries) -> entries.values().stream().anyMatch(inner -> anyMatch(inner, predicate));
+                    case Entries(var entries) ->
+                        entries.values().stream().anyMatch(inner -> anyMatch(inner, predicate));
                     case Secret secret -> anyMatch(secret.inner(), predicate);
                     case Value.Text _,
                             Value.Numeric _,

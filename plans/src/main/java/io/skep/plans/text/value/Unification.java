@@ -36,7 +36,8 @@ public final class Unification {
      * unify with each other only if a string is present, and then become strings.
      */
     public static Optional<List<Value>> unify(List<Value> values) {
-        List<Value> concrete = values.stream().filter(value -> !matchesAnyType(value)).toList();
+        List<Value> concrete =
+                values.stream().filter(value -> !matchesAnyType(value)).toList();
         if (concrete.size() < 2) {
             return Optional.of(values);
         }
@@ -70,8 +71,8 @@ public final class Unification {
                 concrete.stream().map(value -> ((Items) value).items()).toList();
         boolean sameSize = lists.stream().map(List::size).distinct().count() == 1;
         Optional<List<List<Value>>> unified = sameSize ? unifyColumns(lists) : unifyAllElements(lists);
-        return unified.map(rows ->
-                        replaceConcrete(values, rows.stream().<Value>map(Items::new).toList()))
+        return unified.map(rows -> replaceConcrete(
+                        values, rows.stream().<Value>map(Items::new).toList()))
                 .orElse(values);
     }
 

@@ -40,7 +40,8 @@ public sealed interface Value {
 
         public Numeric(BigDecimal number) {
             BigDecimal stripped = number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();
-            boolean fitsLong = stripped.scale() <= 0 && stripped.precision() - (long) stripped.scale() <= MAX_LONG_DIGITS;
+            boolean fitsLong =
+                    stripped.scale() <= 0 && stripped.precision() - (long) stripped.scale() <= MAX_LONG_DIGITS;
             whole = fitsLong ? stripped.longValue() : 0;
             decimal = fitsLong ? null : stripped;
         }
@@ -86,7 +87,9 @@ public sealed interface Value {
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Numeric numeric && whole == numeric.whole && Objects.equals(decimal, numeric.decimal);
+            return other instanceof Numeric numeric
+                    && whole == numeric.whole
+                    && Objects.equals(decimal, numeric.decimal);
         }
 
         @Override

@@ -26,7 +26,8 @@ public final class ValuePrinter {
             case Value.Numeric number -> number.plain();
             case Value.Bool(boolean bool) -> Boolean.toString(bool);
             case Value.Nothing _ -> "null";
-            case Items(var items) -> items.stream().map(ValuePrinter::print).collect(Collectors.joining(", ", "[", "]"));
+            case Items(var items) ->
+                items.stream().map(ValuePrinter::print).collect(Collectors.joining(", ", "[", "]"));
             case Value.Unique(var members) ->
                 members.stream().map(ValuePrinter::quote).collect(Collectors.joining(", ", "toset([", "])"));
             case Entries(var entries) ->

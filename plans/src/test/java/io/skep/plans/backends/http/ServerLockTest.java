@@ -50,7 +50,8 @@ class ServerLockTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0, true", "3, 0, true", "0, 1, true", "1, 1, true", "1, 0, false", "0, 1, false"})
-    void failed_lock_requests_leave_no_lock(int failingUnlocks, int lostLockResponses, boolean describesLocks) throws IOException {
+    void failed_lock_requests_leave_no_lock(int failingUnlocks, int lostLockResponses, boolean describesLocks)
+            throws IOException {
         try (StateServer server = new StateServer(false, true)) {
             server.describesLocks = describesLocks;
             server.failLocking(failingUnlocks, lostLockResponses);
@@ -69,7 +70,13 @@ class ServerLockTest {
             ProcessIdentity current = ProcessIdentity.current();
             lockAs(
                     server,
-                    new ProcessIdentity(current.machineName(), current.machine(), current.boot(), current.ids(), Integer.MAX_VALUE, 1));
+                    new ProcessIdentity(
+                            current.machineName(),
+                            current.machine(),
+                            current.boot(),
+                            current.ids(),
+                            Integer.MAX_VALUE,
+                            1));
 
             assertThat(backend(server).create("state-1.json", new byte[0])).isTrue();
 
@@ -79,7 +86,8 @@ class ServerLockTest {
 
     @ParameterizedTest
     @CsvSource({"true, stale-id", "false, unknown"})
-    void keeps_the_lock_of_another_machine_until_it_is_force_unlocked(boolean describesLocks, String id) throws Exception {
+    void keeps_the_lock_of_another_machine_until_it_is_force_unlocked(boolean describesLocks, String id)
+            throws Exception {
         try (StateServer server = new StateServer(false, true)) {
             server.describesLocks = describesLocks;
             lockAs(server, new ProcessIdentity("runner", "another-machine", "boot", "ids", 7, 1));

@@ -43,7 +43,8 @@ final class StateServer implements AutoCloseable {
 
     HttpSettings settings() {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/shop");
-        return new HttpSettings(address, supportsLocking ? Optional.of(address) : Optional.empty(), "LOCK", "UNLOCK", "POST");
+        return new HttpSettings(
+                address, supportsLocking ? Optional.of(address) : Optional.empty(), "LOCK", "UNLOCK", "POST");
     }
 
     /** Makes the next writes fail with these status codes. For 0, the write succeeds but its response is lost. */

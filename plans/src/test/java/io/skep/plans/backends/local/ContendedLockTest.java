@@ -33,7 +33,8 @@ class ContendedLockTest {
             Path directory = Path.of(arguments[0]);
             Path marker = directory.resolve("inside");
             Path counter = directory.resolve("counter");
-            LocalStateStore store = new LocalStateStore(directory.resolve(".skep"), new ResourceTypes(List.of()), fastRetryPace());
+            LocalStateStore store =
+                    new LocalStateStore(directory.resolve(".skep"), new ResourceTypes(List.of()), fastRetryPace());
             for (int round = Integer.parseInt(arguments[1]); round > 0; round--) {
                 try (StateLock _ = store.lock("apply", Duration.ofMinutes(10))) {
                     Files.createFile(marker); // fails if another process holds the lock too

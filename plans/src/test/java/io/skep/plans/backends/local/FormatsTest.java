@@ -58,7 +58,8 @@ class FormatsTest {
         assertThat(state.resources().keySet())
                 .extracting(Address::toString)
                 .containsExactly("net.n", "service.odd", "service.s");
-        Entries spec = state.resource(Address.of("service", "odd")).orElseThrow().spec();
+        Entries spec =
+                state.resource(Address.of("service", "odd")).orElseThrow().spec();
         assertThat(spec.get("number")).isEqualTo(new Value.Numeric(new BigDecimal("9007199254740993")));
         assertThat(spec.get("list")).isEqualTo(new Value.Items(List.of(Values.text("a \"quoted\"\nline \u00e9"))));
         assertThat(state.resource(Address.of("net", "n")).orElseThrow().status())
@@ -141,7 +142,8 @@ class FormatsTest {
         Files.delete(directory.resolve("saved.plan"));
         copyFixtures("version2", "saved.plan");
 
-        assertThat(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES)).isEqualTo(first);
+        assertThat(PlanFile.read(directory.resolve("saved.plan"), CoreFixture.TYPES))
+                .isEqualTo(first);
     }
 
     @Test
@@ -150,7 +152,8 @@ class FormatsTest {
         String json = "{\"format\":3,\"serial\":1,\"entry\":{\"later\":{}}}";
         java.util.zip.CRC32C crc = new java.util.zip.CRC32C();
         crc.update(("00000000" + json).getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        Files.writeString(directory.resolve("state/journal-1.jsonl"), "%08x %s%n".formatted((int) crc.getValue(), json));
+        Files.writeString(
+                directory.resolve("state/journal-1.jsonl"), "%08x %s%n".formatted((int) crc.getValue(), json));
         assertThatThrownBy(store::load)
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("newer skep (format 3; this version supports 2)");

@@ -99,12 +99,12 @@ class FrozenHolderTest {
     void a_suspended_holder_cannot_write_after_a_force_unlock() throws Exception {
         int rounds = Soak.size(12, 300);
         suspendAndTakeOver(rounds, false);
-        Soak.report(rounds + " holders suspended past their lease, force-unlocked and resumed: 0 stale writes accepted");
+        Soak.report(
+                rounds + " holders suspended past their lease, force-unlocked and resumed: 0 stale writes accepted");
     }
 
     @Test
-    void a_suspended_holder_that_lost_its_process_lock_cannot_write_after_a_takeover()
-            throws Exception {
+    void a_suspended_holder_that_lost_its_process_lock_cannot_write_after_a_takeover() throws Exception {
         int rounds = Soak.size(12, 300);
         suspendAndTakeOver(rounds, true);
         Soak.report(rounds + " holders suspended past their lease, taken over and resumed: 0 stale writes accepted");

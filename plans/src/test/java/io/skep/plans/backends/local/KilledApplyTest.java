@@ -40,7 +40,8 @@ class KilledApplyTest {
             Path directory = Path.of(arguments[0]);
             Tally tally = new Tally(directory.resolve("tally"));
             CoreFixture bench = new CoreFixture(directory);
-            bench.storeDecorator = _ -> new CountingStore(new LocalStateStore(directory.resolve(".skep"), CoreFixture.TYPES, Pace.real()), tally);
+            bench.storeDecorator = _ -> new CountingStore(
+                    new LocalStateStore(directory.resolve(".skep"), CoreFixture.TYPES, Pace.real()), tally);
             for (int round = 0; true; round++) {
                 FakeTopologyBuilder desired = new FakeTopologyBuilder();
                 for (int host = 0; host < 5; host++) {
@@ -137,6 +138,7 @@ class KilledApplyTest {
             lineage = state.lineage();
             before = state.serial();
         }
-        Soak.report(kills + " applies killed: 0 corrupt states, 0 lost entries, " + truncatedLines + " truncated last lines, serial " + before);
+        Soak.report(kills + " applies killed: 0 corrupt states, 0 lost entries, " + truncatedLines
+                + " truncated last lines, serial " + before);
     }
 }

@@ -30,7 +30,8 @@ class LocalLockTest {
         private Holder() {}
 
         public static void main(String[] arguments) throws Exception {
-            LocalStateStore store = new LocalStateStore(Path.of(arguments[0]), new ResourceTypes(List.of()), Pace.real());
+            LocalStateStore store =
+                    new LocalStateStore(Path.of(arguments[0]), new ResourceTypes(List.of()), Pace.real());
             try (StateLock _ = store.lock("apply", Duration.ZERO)) {
                 System.out.println("held");
                 int end = System.in.read();

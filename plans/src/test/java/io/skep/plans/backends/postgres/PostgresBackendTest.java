@@ -86,7 +86,8 @@ class PostgresBackendTest extends RemoteBackendContract {
             proxied.create("state-0.json", new byte[0]);
             proxy.dropNextResponse();
 
-            assertThatThrownBy(() -> proxied.create("state-1.json", new byte[0])).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> proxied.create("state-1.json", new byte[0]))
+                    .isInstanceOf(IOException.class);
             assertThat(proxied.list("")).contains("state-0.json");
         }
     }

@@ -95,7 +95,6 @@ final class PostgresServer {
     }
 
     private static IllegalStateException notInstalledError() {
-        return new IllegalStateException(
-                "This test needs a PostgreSQL server. Run `apt-get install -y postgresql`.");
+        return new IllegalStateException("This test needs a PostgreSQL server. Run `apt-get install -y postgresql`.");
     }
 }

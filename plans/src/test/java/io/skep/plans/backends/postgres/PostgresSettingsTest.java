@@ -35,7 +35,8 @@ class PostgresSettingsTest {
         attributes.put("url", "postgresql://db/skep");
         String topology = workspace.equals("default") ? "shop" : "shop-" + workspace;
         return new PostgresBackendType()
-                .createBackend(new BackendType.BackendConfig(attributes, topology, workspace, Map.of(), Path.of(""), new EagerPace()))
+                .createBackend(new BackendType.BackendConfig(
+                        attributes, topology, workspace, Map.of(), Path.of(""), new EagerPace()))
                 .location();
     }
 

@@ -62,8 +62,8 @@ class PostgresStateTest extends StateStoreContract {
     @Test
     void lost_responses_and_refused_connections_do_not_affect_the_journal() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
-            BackendStateStore proxied =
-                    new BackendStateStore(backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+            BackendStateStore proxied = new BackendStateStore(
+                    backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
             State initial = proxied.create("shop", "lineage");
             Journal journal = proxied.openJournal(initial, "shop", "plan");
             for (int number = 0; number < 6; number++) {
@@ -73,14 +73,17 @@ class PostgresStateTest extends StateStoreContract {
             }
 
             assertThat(proxy.droppedResponses()).isEqualTo(6);
-            assertThat(backend().read("journal-1.jsonl").orElseThrow()).asString().hasLineCount(7);
+            assertThat(backend().read("journal-1.jsonl").orElseThrow())
+                    .asString()
+                    .hasLineCount(7);
         }
     }
 
     @Test
     void a_suspended_holder_keeps_the_lock_until_its_connection_ends() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
-            BackendStateStore suspended = new BackendStateStore(backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+            BackendStateStore suspended = new BackendStateStore(
+                    backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
             try (StateLock _ = suspended.lock("apply", Duration.ZERO)) {
                 pace.pause(LEASE.plusSeconds(1));
                 assertThatThrownBy(() -> store().lock("apply", Duration.ZERO)).isInstanceOf(StateLockedException.class);
@@ -95,7 +98,8 @@ class PostgresStateTest extends StateStoreContract {
         PostgresSettings settings =
                 new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/postgres", "prepared", state);
         PostgresSession admin = new PostgresSession(
-                settings, PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
+                settings,
+                PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
         admin.execute(connection -> {
             try (Statement statement = connection.createStatement()) {
                 return statement.execute(

@@ -52,7 +52,8 @@ class MotoTest extends RemoteBackendContract {
                         + "</CreateBucketConfiguration>")
                 .getBytes(java.nio.charset.StandardCharsets.UTF_8);
         String authorization = "AWS4-HMAC-SHA256 Credential=id/20260101/eu-west-1/s3/aws4_request";
-        assertThat(TRANSPORT.send("PUT", address, Map.of("authorization", authorization), region)
+        assertThat(TRANSPORT
+                        .send("PUT", address, Map.of("authorization", authorization), region)
                         .statusCode())
                 .isEqualTo(200);
     }
@@ -65,7 +66,8 @@ class MotoTest extends RemoteBackendContract {
     @Test
     void an_entry_exists_after_its_response_was_lost() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
-            S3Backend proxied = new S3Backend(server.settings(bucket, proxy.port()), CREDENTIALS, TRANSPORT, new EagerPace());
+            S3Backend proxied =
+                    new S3Backend(server.settings(bucket, proxy.port()), CREDENTIALS, TRANSPORT, new EagerPace());
             proxied.create("state-0.json", new byte[0]);
             proxy.dropNextResponse();
 
@@ -78,10 +80,9 @@ class MotoTest extends RemoteBackendContract {
 
     @Test
     void reports_a_missing_bucket() {
-        S3Backend backend = new S3Backend(server.settings("nowhere", server.port()), CREDENTIALS, TRANSPORT, new EagerPace());
+        S3Backend backend =
+                new S3Backend(server.settings("nowhere", server.port()), CREDENTIALS, TRANSPORT, new EagerPace());
 
-        assertThatThrownBy(() -> backend.list(""))
-                .isInstanceOf(UserError.class)
-                .hasMessageContaining("nowhere");
+        assertThatThrownBy(() -> backend.list("")).isInstanceOf(UserError.class).hasMessageContaining("nowhere");
     }
 }

@@ -29,7 +29,8 @@ class S3BackendTest extends RemoteBackendContract {
     }
 
     private RemoteBackend newClient(S3Settings settings, S3Credentials credentials) {
-        return new S3Backend(settings, credentials, JdkHttpTransport.forBackend(Duration.ofSeconds(20)), new EagerPace());
+        return new S3Backend(
+                settings, credentials, JdkHttpTransport.forBackend(Duration.ofSeconds(20)), new EagerPace());
     }
 
     @Override
@@ -69,7 +70,8 @@ class S3BackendTest extends RemoteBackendContract {
         }
         S3Credentials invalidCredentials = new S3Credentials("id", "CANARY", Optional.empty());
 
-        assertThatThrownBy(() -> newClient(bucket.settings(), invalidCredentials).list(""))
+        assertThatThrownBy(
+                        () -> newClient(bucket.settings(), invalidCredentials).list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("SignatureDoesNotMatch")
                 .hasMessageContaining("credentials")

@@ -50,16 +50,23 @@ class S3WorkspacesTest {
 
     @ParameterizedTest
     @CsvSource({"/hives/one/, hives/one, hives/one-staging", ", shop, shop-staging"})
-    void workspaces_with_one_key_do_not_share_a_state(String key, String defaultPrefix, String stagingPrefix) throws IOException {
+    void workspaces_with_one_key_do_not_share_a_state(String key, String defaultPrefix, String stagingPrefix)
+            throws IOException {
         Map<String, String> keyAttribute = key == null ? Map.of() : Map.of("key", key);
         try (StrictBucket bucket = new StrictBucket()) {
             store(bucket, "default", keyAttribute).create("shop", "first");
             assertThat(store(bucket, "staging", keyAttribute).load()).isEmpty();
             store(bucket, "staging", keyAttribute).create("shop-staging", "second");
 
-            assertThat(store(bucket, "default", keyAttribute).load().orElseThrow().lineage())
+            assertThat(store(bucket, "default", keyAttribute)
+                            .load()
+                            .orElseThrow()
+                            .lineage())
                     .isEqualTo("first");
-            assertThat(store(bucket, "staging", keyAttribute).load().orElseThrow().lineage())
+            assertThat(store(bucket, "staging", keyAttribute)
+                            .load()
+                            .orElseThrow()
+                            .lineage())
                     .isEqualTo("second");
             assertThat(bucket.objects().keySet())
                     .anyMatch(name -> name.contains(defaultPrefix + "/state"))

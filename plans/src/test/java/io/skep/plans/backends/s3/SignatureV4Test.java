@@ -23,8 +23,7 @@ class SignatureV4Test {
         TreeMap<String, String> allHeaders = new TreeMap<>(headers);
         allHeaders.put("host", HOST);
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        return signer
-                .sign(method, SignatureV4.canonicalPath(path), new TreeMap<>(query), allHeaders, bytes, NOW)
+        return signer.sign(method, SignatureV4.canonicalPath(path), new TreeMap<>(query), allHeaders, bytes, NOW)
                 .getOrDefault("authorization", "");
     }
 
@@ -55,7 +54,8 @@ class SignatureV4Test {
 
     @Test
     void sends_and_signs_a_session_token() {
-        SignatureV4 sessionSigner = new SignatureV4(new S3Credentials("id", "secret", Optional.of("token")), "eu-west-1");
+        SignatureV4 sessionSigner =
+                new SignatureV4(new S3Credentials("id", "secret", Optional.of("token")), "eu-west-1");
 
         Map<String, String> headers =
                 sessionSigner.sign("GET", "/", new TreeMap<>(), Map.of("host", HOST), new byte[0], NOW);

@@ -147,12 +147,15 @@ final class StrictBucket implements AutoCloseable {
                         .append(key.replace("&", "&amp;"))
                         .append("</Key></Contents>"));
         if (keys.size() > PAGE_SIZE) {
-            xml.append("<NextContinuationToken>").append(keys.get(PAGE_SIZE - 1)).append("</NextContinuationToken>");
+            xml.append("<NextContinuationToken>")
+                    .append(keys.get(PAGE_SIZE - 1))
+                    .append("</NextContinuationToken>");
         }
         return xml.append("</ListBucketResult>").toString();
     }
 
-    private static boolean hasValidSignature(HttpExchange exchange, String path, SortedMap<String, String> query, byte[] body) {
+    private static boolean hasValidSignature(
+            HttpExchange exchange, String path, SortedMap<String, String> query, byte[] body) {
         TreeMap<String, String> headers = new TreeMap<>();
         String authorization = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                 .orElse("");

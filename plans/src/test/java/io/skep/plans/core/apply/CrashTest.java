@@ -129,7 +129,9 @@ class CrashTest {
         fixture.storeDecorator = store -> Crash.at(crashPoint, store);
         try {
             Throwable thrown = catchThrowable(() -> fixture.apply(plan));
-            assertThat(thrown == null || thrown instanceof Crash).as("%s", thrown).isTrue();
+            assertThat(thrown == null || thrown instanceof Crash)
+                    .as("%s", thrown)
+                    .isTrue();
             return thrown != null;
         } finally {
             fixture.storeDecorator = store -> store;
@@ -137,14 +139,19 @@ class CrashTest {
     }
 
     private static void assertConverges(CoreFixture fixture, FakeTopologyBuilder desired, String description) {
-        assertThat(fixture.apply(fixture.plan(desired)).isComplete()).as(description).isTrue();
+        assertThat(fixture.apply(fixture.plan(desired)).isComplete())
+                .as(description)
+                .isTrue();
         Plan next = fixture.plan(desired);
         assertThat(CoreFixture.changeSummaries(next)).as(description).isEmpty();
         assertThat(next.drift()).as(description).isEmpty();
         SortedSet<String> expected = desired.topology().resources().keySet().stream()
                 .map(Address::toString)
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(fixture.fleet.objects().stream().map(FakeObject::address).sorted().toList())
+        assertThat(fixture.fleet.objects().stream()
+                        .map(FakeObject::address)
+                        .sorted()
+                        .toList())
                 .as(description)
                 .isEqualTo(List.copyOf(expected));
         State state = fixture.state();

@@ -49,7 +49,8 @@ class CreateBeforeDestroyTest {
         assertThat(CoreFixture.changeSummaries(plan)).containsExactly("+/- net.n", "~ service.s");
         assertThat(fixture.plan(topologyWith("two", "red"))).isEqualTo(plan);
         fixture.apply(plan);
-        assertThat(fixture.fleet.operations()).endsWith("make two", "dress two", "dress service.s", "strip one", "remove one");
+        assertThat(fixture.fleet.operations())
+                .endsWith("make two", "dress two", "dress service.s", "strip one", "remove one");
         assertConverged(fixture, topologyWith("two", "red"), "two", "done");
     }
 
@@ -88,7 +89,9 @@ class CreateBeforeDestroyTest {
             fixture.apply(topologyWith("one", "red"));
             crashed = applyWithCrash(fixture, topologyWith("two", "red"), crashPoint++);
             fixture.apply(new FakeTopologyBuilder());
-            assertThat(fixture.fleet.objects()).as("killed at crash point " + crashPoint).isEmpty();
+            assertThat(fixture.fleet.objects())
+                    .as("killed at crash point " + crashPoint)
+                    .isEmpty();
             assertThat(fixture.state().resources()).isEmpty();
         }
         assertThat(crashPoint).isGreaterThan(12);
@@ -119,7 +122,8 @@ class CreateBeforeDestroyTest {
             fixture.apply(topologyWith("one", "red"));
             crashed = applyWithCrash(fixture, topologyWith("two", "red"), crashPoint);
             FakeTopologyBuilder desired = topologyWith(next, "red");
-            assertThat(fixture.fleet.objects().stream().map(FakeObject::address)).containsAnyOf("one", "two");
+            assertThat(fixture.fleet.objects().stream().map(FakeObject::address))
+                    .containsAnyOf("one", "two");
             assertThat(fixture.apply(fixture.plan(desired)).isComplete()).isTrue();
             assertConverged(fixture, desired, next, "killed at crash point " + crashPoint);
             crashPoint++;
@@ -132,14 +136,17 @@ class CreateBeforeDestroyTest {
         fixture.storeDecorator = store -> Crash.at(crashPoint, store);
         try {
             Throwable thrown = catchThrowable(() -> fixture.apply(plan));
-            assertThat(thrown == null || thrown instanceof Crash).as("%s", thrown).isTrue();
+            assertThat(thrown == null || thrown instanceof Crash)
+                    .as("%s", thrown)
+                    .isTrue();
             return thrown != null;
         } finally {
             fixture.storeDecorator = store -> store;
         }
     }
 
-    private static void assertConverged(CoreFixture fixture, FakeTopologyBuilder desired, String name, String description) {
+    private static void assertConverged(
+            CoreFixture fixture, FakeTopologyBuilder desired, String name, String description) {
         Plan next = fixture.plan(desired);
         assertThat(CoreFixture.changeSummaries(next)).as(description).isEmpty();
         assertThat(next.isEmpty()).as(description).isTrue();

@@ -33,7 +33,11 @@ public final class FakeTopologyBuilder {
 
     public FakeTopologyBuilder with(String attribute, Value value) {
         Resource previous = last;
-        return put(new Resource(previous.address(), previous.spec().with(attribute, value), previous.dependencies(), previous.location()));
+        return put(new Resource(
+                previous.address(),
+                previous.spec().with(attribute, value),
+                previous.dependencies(),
+                previous.location()));
     }
 
     public FakeTopologyBuilder dependsOn(String... dependencies) {

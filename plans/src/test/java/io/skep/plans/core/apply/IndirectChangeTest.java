@@ -61,7 +61,8 @@ class IndirectChangeTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Change.Forget.class,
-                        forget -> assertThat(forget.reason()).startsWith("it is unreachable and -forget-unreachable is set:"));
+                        forget -> assertThat(forget.reason())
+                                .startsWith("it is unreachable and -forget-unreachable is set:"));
         assertThat(fixture.apply(plan).isComplete()).isTrue();
 
         assertThat(fixture.state().resources()).isEmpty();
@@ -80,7 +81,8 @@ class IndirectChangeTest {
     void forget_unreachable_never_forgets_a_desired_resource() {
         createUnreachableService();
 
-        assertThat(fixture.tryPlan(new FakeTopologyBuilder().resource("service.a").topology(), FORGET_UNREACHABLE)
+        assertThat(fixture.tryPlan(
+                                new FakeTopologyBuilder().resource("service.a").topology(), FORGET_UNREACHABLE)
                         .diagnostics()
                         .hasErrors())
                 .isTrue();

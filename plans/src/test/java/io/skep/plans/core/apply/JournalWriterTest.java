@@ -97,7 +97,8 @@ class JournalWriterTest {
         second.join();
 
         assertThat(failures).hasSize(2).allMatch(failure -> failure instanceof JournalWriter.WriteException);
-        assertThatThrownBy(() -> writer.append(List.of(settled("later")))).isInstanceOf(JournalWriter.WriteException.class);
+        assertThatThrownBy(() -> writer.append(List.of(settled("later"))))
+                .isInstanceOf(JournalWriter.WriteException.class);
         assertThat(journal.writes).isEmpty();
         assertThat(writer.state().resources()).isEmpty();
     }
@@ -108,7 +109,8 @@ class JournalWriterTest {
         journal.permits.release(1);
         assertThatThrownBy(() -> writer.append(List.of(settled("a")))).isInstanceOf(JournalWriter.WriteException.class);
 
-        assertThatThrownBy(() -> writer.enqueue(List.of(settled("b")))).isInstanceOf(JournalWriter.WriteException.class);
+        assertThatThrownBy(() -> writer.enqueue(List.of(settled("b"))))
+                .isInstanceOf(JournalWriter.WriteException.class);
         assertThatThrownBy(writer::flush).isInstanceOf(JournalWriter.WriteException.class);
     }
 
@@ -135,7 +137,8 @@ class JournalWriterTest {
     }
 
     private static Settled settled(String name) {
-        return new Settled(ResourceState.settled(Address.of("thing", name), Entries.NONE, Entries.NONE, new TreeSet<>()));
+        return new Settled(
+                ResourceState.settled(Address.of("thing", name), Entries.NONE, Entries.NONE, new TreeSet<>()));
     }
 
     /** A journal that blocks each write until it gets a permit, and records the batches. */

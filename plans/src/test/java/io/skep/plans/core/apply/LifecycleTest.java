@@ -39,7 +39,8 @@ class LifecycleTest {
 
     @Test
     void creates_a_declared_resource_and_the_next_plan_is_empty() {
-        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.redis", "size", "big", "color", "red");
+        FakeTopologyBuilder desired =
+                new FakeTopologyBuilder().resource("service.redis", "size", "big", "color", "red");
 
         assertThat(CoreFixture.changeSummaries(fixture.plan(desired))).containsExactly("+ service.redis");
         fixture.apply(desired);
@@ -76,8 +77,10 @@ class LifecycleTest {
 
     @Test
     void updates_only_the_changed_attribute() {
-        fixture.apply(new FakeTopologyBuilder().resource("service.a", "color", "red").resource("service.b", "color", "red"));
-        FakeTopologyBuilder changed = new FakeTopologyBuilder().resource("service.a", "color", "blue").resource("service.b", "color", "red");
+        fixture.apply(
+                new FakeTopologyBuilder().resource("service.a", "color", "red").resource("service.b", "color", "red"));
+        FakeTopologyBuilder changed =
+                new FakeTopologyBuilder().resource("service.a", "color", "blue").resource("service.b", "color", "red");
 
         Plan plan = fixture.plan(changed);
 
@@ -90,8 +93,9 @@ class LifecycleTest {
 
     @Test
     void unsets_a_removed_attribute_once() {
-        fixture.apply(
-                new FakeTopologyBuilder().resource("service.a", "color", "red").with("labels", Values.textEntries(Map.of("x", "1"))));
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("service.a", "color", "red")
+                .with("labels", Values.textEntries(Map.of("x", "1"))));
         FakeTopologyBuilder changed = new FakeTopologyBuilder().resource("service.a");
 
         assertThat(CoreFixture.differences(fixture.plan(changed).changes()))
@@ -104,7 +108,8 @@ class LifecycleTest {
 
     @Test
     void ignores_unmanaged_labels() {
-        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a").with("labels", Values.textEntries(Map.of("x", "1")));
+        FakeTopologyBuilder desired =
+                new FakeTopologyBuilder().resource("service.a").with("labels", Values.textEntries(Map.of("x", "1")));
         fixture.apply(desired);
         fixture.fleet.changeExternally("service.a", "labels", Values.textEntries(Map.of("x", "1", "theirs", "2")));
 
@@ -134,7 +139,9 @@ class LifecycleTest {
         List<String> before = fixture.fleet.operations();
         fixture.apply(changed);
 
-        assertThat(fixture.fleet.operations().subList(before.size(), fixture.fleet.operations().size()))
+        assertThat(fixture.fleet
+                        .operations()
+                        .subList(before.size(), fixture.fleet.operations().size()))
                 .containsExactly(
                         "strip service.s",
                         "remove service.s",
@@ -153,9 +160,13 @@ class LifecycleTest {
 
     @Test
     void destroys_a_removed_resource_before_its_dependencies() {
-        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s").dependsOn("net.n"));
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("net.n")
+                .resource("service.s")
+                .dependsOn("net.n"));
 
-        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder()))).containsExactly("- net.n", "- service.s");
+        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder())))
+                .containsExactly("- net.n", "- service.s");
         fixture.apply(new FakeTopologyBuilder());
 
         assertThat(fixture.fleet.objects()).isEmpty();
@@ -165,8 +176,10 @@ class LifecycleTest {
 
     @Test
     void updates_a_resource_before_destroying_its_previous_dependency() {
-        fixture.apply(
-                new FakeTopologyBuilder().resource("net.n").resource("service.s", "color", "red").dependsOn("net.n"));
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("net.n")
+                .resource("service.s", "color", "red")
+                .dependsOn("net.n"));
 
         fixture.apply(new FakeTopologyBuilder().resource("service.s", "color", "blue"));
 
@@ -200,7 +213,8 @@ class LifecycleTest {
         fixture.fleet.deleteExternally("service.a");
         List<String> operations = fixture.fleet.operations();
 
-        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder()))).containsExactly(". service.a");
+        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder())))
+                .containsExactly(". service.a");
         fixture.apply(new FakeTopologyBuilder());
 
         assertThat(fixture.fleet.operations()).isEqualTo(operations);
@@ -210,7 +224,10 @@ class LifecycleTest {
     @Test
     void destroy_removes_all_managed_resources_and_keeps_foreign_ones() {
         fixture.fleet.addForeign("service.theirs", Entries.NONE);
-        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s").dependsOn("net.n"));
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("net.n")
+                .resource("service.s")
+                .dependsOn("net.n"));
 
         assertThat(fixture.destroy().isComplete()).isTrue();
 
@@ -222,7 +239,8 @@ class LifecycleTest {
     void never_modifies_a_foreign_resource() {
         fixture.fleet.addForeign("service.s", Entries.NONE);
 
-        var planResult = fixture.tryPlan(new FakeTopologyBuilder().resource("service.s").topology(), PlanOptions.DEFAULT);
+        var planResult =
+                fixture.tryPlan(new FakeTopologyBuilder().resource("service.s").topology(), PlanOptions.DEFAULT);
 
         assertThat(planResult.plan()).isEmpty();
         assertThat(planResult.diagnostics().list().toString()).contains("service.s", "main.hcl:1:1", "somebody");
@@ -231,7 +249,10 @@ class LifecycleTest {
 
     @Test
     void an_unreachable_resource_is_an_error_and_is_neither_recreated_nor_forgotten() {
-        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("host.h").resource("service.s").dependsOn("host.h");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("host.h")
+                .resource("service.s")
+                .dependsOn("host.h");
         fixture.apply(desired);
         fixture.fleet.setReachable("host.h", false);
         fixture.fleet.setReachable("service.s", false);
@@ -242,7 +263,8 @@ class LifecycleTest {
         assertThat(planResult.diagnostics().list()).hasSize(2);
         assertThat(planResult.diagnostics().list().getFirst().toString())
                 .contains("host.h (main.hcl:1:1)", "no route to host.h", "run `skep plan` again");
-        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder()))).containsExactly("- host.h", "- service.s");
+        assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder())))
+                .containsExactly("- host.h", "- service.s");
         ApplyResult result = fixture.apply(fixture.plan(new FakeTopologyBuilder()));
         assertThat(result.failed()).extracting(ApplyResult.Failure::stepId).containsExactly("service.s/1-strip");
         assertThat(fixture.state().resources()).hasSize(2);
@@ -268,7 +290,10 @@ class LifecycleTest {
 
     @Test
     void updates_a_reference_when_its_source_is_recreated() {
-        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("host.h").resource("service.s").with("from", FakeValueResolver.output("host.h", "id"));
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("host.h")
+                .resource("service.s")
+                .with("from", FakeValueResolver.output("host.h", "id"));
         fixture.apply(desired.dependsOn("host.h"));
         fixture.fleet.deleteExternally("host.h");
 
@@ -294,14 +319,16 @@ class LifecycleTest {
         assertThat(fixture.fleet.objects()).extracting(FakeObject::address).containsExactly("net.n", "service.a");
         assertThat(CoreFixture.changeSummaries(fixture.plan(desired))).containsExactly("+ service.b");
         fixture.apply(desired);
-        fixture.apply(fixture.plan(new FakeTopologyBuilder().topology(), new PlanOptions(List.of("net.n"), true, false)));
+        fixture.apply(
+                fixture.plan(new FakeTopologyBuilder().topology(), new PlanOptions(List.of("net.n"), true, false)));
         assertThat(fixture.fleet.objects()).isEmpty();
     }
 
     @Test
     void an_unknown_target_is_an_error() {
-        var planResult =
-                fixture.tryPlan(new FakeTopologyBuilder().resource("net.n").topology(), new PlanOptions(List.of("net.m"), false, false));
+        var planResult = fixture.tryPlan(
+                new FakeTopologyBuilder().resource("net.n").topology(),
+                new PlanOptions(List.of("net.m"), false, false));
 
         assertThat(planResult.plan()).isEmpty();
         assertThat(planResult.diagnostics().list().toString()).contains("net.m");
@@ -319,7 +346,8 @@ class LifecycleTest {
                 PlanOptions.DEFAULT);
 
         assertThat(planResult.plan()).isEmpty();
-        assertThat(planResult.diagnostics().list().toString()).contains("net.a depends on net.b depends on net.a", "main.hcl:1:1");
+        assertThat(planResult.diagnostics().list().toString())
+                .contains("net.a depends on net.b depends on net.a", "main.hcl:1:1");
     }
 
     @Test
@@ -374,14 +402,19 @@ class LifecycleTest {
         fixture.apply(new FakeTopologyBuilder().resource("net.a"));
 
         assertThat(fixture.fleet.objects()).hasSize(1);
-        assertThat(fixture.events).filteredOn(Event.StepProgress.class::isInstance).hasSize(2);
+        assertThat(fixture.events)
+                .filteredOn(Event.StepProgress.class::isInstance)
+                .hasSize(2);
     }
 
     @Test
     void stores_changed_dependencies_without_running_a_step() {
         fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s"));
 
-        FakeTopologyBuilder changed = new FakeTopologyBuilder().resource("net.n").resource("service.s").dependsOn("net.n");
+        FakeTopologyBuilder changed = new FakeTopologyBuilder()
+                .resource("net.n")
+                .resource("service.s")
+                .dependsOn("net.n");
         assertThat(fixture.plan(changed).isEmpty()).isTrue();
         fixture.apply(changed);
 
@@ -394,7 +427,10 @@ class LifecycleTest {
 
     @Test
     void the_same_inputs_give_the_same_plan() {
-        fixture.apply(new FakeTopologyBuilder().resource("net.n").resource("service.s", "size", "1").dependsOn("net.n"));
+        fixture.apply(new FakeTopologyBuilder()
+                .resource("net.n")
+                .resource("service.s", "size", "1")
+                .dependsOn("net.n"));
         FakeTopologyBuilder changed = new FakeTopologyBuilder()
                 .resource("net.n", "color", "red")
                 .resource("service.s", "size", "2")
@@ -424,7 +460,13 @@ class LifecycleTest {
     }
 
     private static Topology renamed(Topology original, String name) {
-        return new Topology(name, original.resources(), original.outputs(), original.sources(), original.variables(), original.digest());
+        return new Topology(
+                name,
+                original.resources(),
+                original.outputs(),
+                original.sources(),
+                original.variables(),
+                original.digest());
     }
 
     @Test
@@ -447,7 +489,8 @@ class LifecycleTest {
             }
         };
 
-        assertThatThrownBy(() -> fixture.tryPlan(new FakeTopologyBuilder().resource("service.a").topology(), PlanOptions.DEFAULT))
+        assertThatThrownBy(() -> fixture.tryPlan(
+                        new FakeTopologyBuilder().resource("service.a").topology(), PlanOptions.DEFAULT))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("service.a");
     }
@@ -458,8 +501,10 @@ class LifecycleTest {
                 .resource("host.h", "color", "red")
                 .resource("net.n", "color", "red")
                 .dependsOn("host.h"));
-        FakeTopologyBuilder changed =
-                new FakeTopologyBuilder().resource("host.h", "color", "blue").resource("net.n").dependsOn("host.h");
+        FakeTopologyBuilder changed = new FakeTopologyBuilder()
+                .resource("host.h", "color", "blue")
+                .resource("net.n")
+                .dependsOn("host.h");
         fixture.fleet.setReachable("net.n", false);
 
         fixture.apply(changed);

@@ -80,7 +80,8 @@ class PlanExecutorTest {
     void starts_steps_concurrently_when_they_become_ready_together() {
         fixture.parallelism = 3;
         FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.first");
-        List.of("a", "b", "c").forEach(name -> desired.resource("service." + name).dependsOn("service.first"));
+        List.of("a", "b", "c")
+                .forEach(name -> desired.resource("service." + name).dependsOn("service.first"));
         var plan = fixture.plan(desired);
         Phaser allThree = new Phaser(3);
         fixture.onEvent = event -> {
@@ -143,7 +144,10 @@ class PlanExecutorTest {
 
     @Test
     void a_second_stop_request_interrupts_running_steps_and_the_next_apply_resumes() throws Exception {
-        FakeTopologyBuilder desired = new FakeTopologyBuilder().resource("service.a").resource("service.b").dependsOn("service.a");
+        FakeTopologyBuilder desired = new FakeTopologyBuilder()
+                .resource("service.a")
+                .resource("service.b")
+                .dependsOn("service.a");
         CountDownLatch hanging = new CountDownLatch(1);
         fixture.fleet.hang("dress service.a", hanging);
         var plan = fixture.plan(desired);
@@ -195,7 +199,8 @@ class PlanExecutorTest {
         assertThat(isolated.plan(desired).isEmpty()).isTrue();
         assertThat(isolated.state().resources().values())
                 .allMatch(stored -> stored.outputs().get("id") instanceof Value.Text);
-        assertThat(Values.textOf(isolated.state().resources().firstEntry().getValue().spec(), "on"))
+        assertThat(Values.textOf(
+                        isolated.state().resources().firstEntry().getValue().spec(), "on"))
                 .contains("place0");
         return Files.size(journal);
     }

@@ -106,7 +106,8 @@ class DifferTest {
         Value forward = Values.texts(List.of("a", "b"));
         Value reversed = Values.texts(List.of("b", "a"));
 
-        assertThat(paths(of("args", forward), Entries.NONE, of("args", reversed))).containsExactly("args");
+        assertThat(paths(of("args", forward), Entries.NONE, of("args", reversed)))
+                .containsExactly("args");
         assertThat(paths(of("members", forward), Entries.NONE, of("members", reversed)))
                 .isEmpty();
         assertThat(paths(of("members", forward), Entries.NONE, of("members", Values.texts(List.of("a", "a")))))
@@ -147,7 +148,8 @@ class DifferTest {
         Value observed = new Items(
                 List.of(Values.textEntries(Map.of("target", "80", "mode", "ingress")), text("target", "444")));
 
-        assertThat(paths(of("port", desired), Entries.NONE, of("port", observed))).containsExactly("port[1].target");
+        assertThat(paths(of("port", desired), Entries.NONE, of("port", observed)))
+                .containsExactly("port[1].target");
         assertThat(paths(of("port", desired), Entries.NONE, of("port", new Items(List.of(text("target", "80"))))))
                 .containsExactly("port");
     }
@@ -193,6 +195,7 @@ class DifferTest {
                 .doesNotContain("CANARY");
         Entries observed = of("args", Values.texts(List.of("--password", "CANARY")));
         Entries desired = of("args", new Items(List.of(new Secret(Values.text("CANARY"), SOURCE))));
-        assertThat(SecretMasking.mask(observed, desired, Entries.NONE).toString()).doesNotContain("CANARY");
+        assertThat(SecretMasking.mask(observed, desired, Entries.NONE).toString())
+                .doesNotContain("CANARY");
     }
 }

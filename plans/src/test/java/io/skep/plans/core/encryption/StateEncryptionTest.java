@@ -31,7 +31,10 @@ class StateEncryptionTest {
 
     @Test
     void a_document_round_trips_and_is_unreadable_when_stored() {
-        assertThat(encryptDocument()).doesNotContain("canary").doesNotContain("horse").contains("\"serial\":7", "argon2id");
+        assertThat(encryptDocument())
+                .doesNotContain("canary")
+                .doesNotContain("horse")
+                .contains("\"serial\":7", "argon2id");
         assertThat(decrypt(defaultEncryption, encryptDocument())).isEqualTo(DOCUMENT);
         assertThat(decrypt(StateEncryption.with(passphrase("correct horse battery")), encryptDocument()))
                 .isEqualTo(DOCUMENT);
@@ -78,7 +81,9 @@ class StateEncryptionTest {
         String original = encryptDocument();
         for (int length = 0; length < original.length(); length++) {
             String truncated = original.substring(0, length);
-            assertThatThrownBy(() -> decrypt(defaultEncryption, truncated)).as("cut at %d", length).isInstanceOf(UserError.class);
+            assertThatThrownBy(() -> decrypt(defaultEncryption, truncated))
+                    .as("cut at %d", length)
+                    .isInstanceOf(UserError.class);
         }
     }
 
@@ -94,7 +99,8 @@ class StateEncryptionTest {
 
     @Test
     void rejects_a_document_of_another_kind() {
-        assertThatThrownBy(() -> defaultEncryption.decrypt("plan", defaultEncryption.encrypt(CONTEXT, DOCUMENT), "my.plan"))
+        assertThatThrownBy(() ->
+                        defaultEncryption.decrypt("plan", defaultEncryption.encrypt(CONTEXT, DOCUMENT), "my.plan"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("my.plan is a state file, not a plan file");
     }
@@ -114,19 +120,22 @@ class StateEncryptionTest {
 
     @Test
     void after_a_rotation_the_old_key_reads_and_the_new_one_writes() {
-        StateEncryption rotated = StateEncryption.with(passphrase("a fresh passphrase"), passphrase("correct horse battery"));
+        StateEncryption rotated =
+                StateEncryption.with(passphrase("a fresh passphrase"), passphrase("correct horse battery"));
 
         assertThat(decrypt(rotated, encryptDocument())).isEqualTo(DOCUMENT);
         byte[] rewritten = rotated.encrypt(CONTEXT, DOCUMENT);
 
         assertThat(StateEncryption.with(passphrase("a fresh passphrase")).decrypt("state", rewritten, "f"))
                 .isEqualTo(DOCUMENT);
-        assertThatThrownBy(() -> defaultEncryption.decrypt("state", rewritten, "f")).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> defaultEncryption.decrypt("state", rewritten, "f"))
+                .isInstanceOf(UserError.class);
     }
 
     @Test
     void with_only_a_fallback_it_decrypts_but_writes_plaintext() {
-        StateEncryption fallbackOnly = new StateEncryption(Optional.empty(), List.of(passphrase("correct horse battery")), true);
+        StateEncryption fallbackOnly =
+                new StateEncryption(Optional.empty(), List.of(passphrase("correct horse battery")), true);
 
         assertThat(decrypt(fallbackOnly, encryptDocument())).isEqualTo(DOCUMENT);
         assertThat(fallbackOnly.encrypt(CONTEXT, DOCUMENT)).isEqualTo(DOCUMENT);
@@ -153,7 +162,8 @@ class StateEncryptionTest {
 
     @Test
     void reports_a_header_in_a_newer_format() {
-        assertThatThrownBy(() -> decrypt(defaultEncryption, encryptDocument().replace("{\"sealed\":1", "{\"sealed\":2")))
+        assertThatThrownBy(
+                        () -> decrypt(defaultEncryption, encryptDocument().replace("{\"sealed\":1", "{\"sealed\":2")))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("newer skep (format 2");
     }
@@ -182,7 +192,8 @@ class StateEncryptionTest {
             {"AAAAAAAAAAAAAAAAAAAAAA==", "AAAA"},
             {"AAAAAAAAAAAAAAAAAAAAAA==", "?"}
         }) {
-            assertThatThrownBy(() -> decrypt(defaultEncryption, encryptDocument().replace(forged[0], forged[1])))
+            assertThatThrownBy(
+                            () -> decrypt(defaultEncryption, encryptDocument().replace(forged[0], forged[1])))
                     .as(forged[1])
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("state.json");

@@ -73,7 +73,8 @@ class StoredJsonTest {
     void a_value_round_trips(Value value) {
         assertThat(json.read(json.parse(json.toJson(value)), Value.class)).isEqualTo(value);
         Entries holder = Entries.of(Map.of("inner", new Items(List.of(value))));
-        assertThat(json.read(json.parse(json.toPrettyJson(holder)), Value.class)).isEqualTo(holder);
+        assertThat(json.read(json.parse(json.toPrettyJson(holder)), Value.class))
+                .isEqualTo(holder);
         assertThat(json.toJson(json.read(json.parse(json.toJson(value)), Value.class)))
                 .isEqualTo(json.toJson(value));
     }
@@ -152,7 +153,8 @@ class StoredJsonTest {
                 Entries.NONE,
                 List.of(new Difference("labels[\"x\"]", Value.NOTHING, new Text("1"), false)));
 
-        assertThat(json.toJson(new Change.NoOp(address))).isEqualTo("{\"no-op\":{\"address\":\"host.web[\\\"a\\\"]\"}}");
+        assertThat(json.toJson(new Change.NoOp(address)))
+                .isEqualTo("{\"no-op\":{\"address\":\"host.web[\\\"a\\\"]\"}}");
         assertThat(json.read(json.toTree(change), Change.class)).isEqualTo(change);
     }
 

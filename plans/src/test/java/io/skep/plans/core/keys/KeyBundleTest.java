@@ -35,9 +35,10 @@ class KeyBundleTest {
 
     @Test
     void a_bundle_is_neither_written_nor_read_unencrypted() {
-        assertThatThrownBy(() -> bundle(CA, "ca").encrypt(StateEncryption.NONE)).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() ->
-                        KeyBundle.decrypt("{}".getBytes(StandardCharsets.UTF_8), "keys", ENCRYPTION.allowingPlaintext()))
+        assertThatThrownBy(() -> bundle(CA, "ca").encrypt(StateEncryption.NONE))
+                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> KeyBundle.decrypt(
+                        "{}".getBytes(StandardCharsets.UTF_8), "keys", ENCRYPTION.allowingPlaintext()))
                 .hasMessageContaining("not encrypted");
     }
 

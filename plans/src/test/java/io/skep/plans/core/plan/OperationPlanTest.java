@@ -41,7 +41,9 @@ class OperationPlanTest {
         assertThat(plan.steps()).extracting(PlannedStep::id).containsExactly("operation/1", "operation/2");
         assertThat(plan.steps().getFirst().predecessors()).isEmpty();
         assertThat(plan.steps().getLast().predecessors()).containsExactly("operation/1");
-        assertThat(plan.steps()).noneMatch(PlannedStep::completesChange).allMatch(step -> step.status() == ResourceStatus.SETTLED);
+        assertThat(plan.steps())
+                .noneMatch(PlannedStep::completesChange)
+                .allMatch(step -> step.status() == ResourceStatus.SETTLED);
     }
 
     @Test

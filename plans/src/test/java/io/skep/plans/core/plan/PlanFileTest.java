@@ -81,9 +81,12 @@ class PlanFileTest {
     void a_saved_plan_is_applied_without_its_topology() {
         PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
 
-        assertThat(fixture.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete()).isTrue();
+        assertThat(fixture.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete())
+                .isTrue();
 
-        assertThat(fixture.fleet.objects()).extracting(FakeObject::address).containsExactly("net.n[\"a\"]", "service.s");
+        assertThat(fixture.fleet.objects())
+                .extracting(FakeObject::address)
+                .containsExactly("net.n[\"a\"]", "service.s");
         assertThat(fixture.fleet.objects().getLast().values().get("password")).isEqualTo(Values.text("CANARY-4711"));
         assertThat(fixture.plan(desired()).isEmpty()).isTrue();
     }
@@ -105,7 +108,8 @@ class PlanFileTest {
         PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES);
         CoreFixture elsewhere = new CoreFixture(Files.createDirectories(directory.resolve("elsewhere")));
 
-        assertThat(elsewhere.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete()).isTrue();
+        assertThat(elsewhere.apply(PlanFile.read(file, CoreFixture.TYPES)).isComplete())
+                .isTrue();
         assertThat(elsewhere.plan(desired()).isEmpty()).isTrue();
     }
 

@@ -55,7 +55,9 @@ class PlannerTest {
     }
 
     private void addToState(Address address, ResourceStatus status, Address... dependencies) {
-        storedResources.put(address, new ResourceState(address, RED, Entries.NONE, new TreeSet<>(List.of(dependencies)), status, 2));
+        storedResources.put(
+                address,
+                new ResourceState(address, RED, Entries.NONE, new TreeSet<>(List.of(dependencies)), status, 2));
     }
 
     private static Observed present(Entries values) {
@@ -228,7 +230,8 @@ class PlannerTest {
         assertThat(plan.steps()).extracting(PlannedStep::completesChange).containsExactly(false, false, false, true);
         assertThat(plan.steps())
                 .extracting(PlannedStep::status)
-                .containsExactly(ResourceStatus.REMOVING, ResourceStatus.REMOVING, ResourceStatus.MAKING, ResourceStatus.MAKING);
+                .containsExactly(
+                        ResourceStatus.REMOVING, ResourceStatus.REMOVING, ResourceStatus.MAKING, ResourceStatus.MAKING);
     }
 
     private static final class NetFirst implements OrderRule {

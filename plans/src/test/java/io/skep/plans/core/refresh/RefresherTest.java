@@ -54,7 +54,8 @@ class RefresherTest {
         for (Event event : fixture.events) {
             if (event instanceof Event.RefreshStarted(Address address)) {
                 assertThat(started.add(address)).isTrue();
-                assertThat(finished.containsAll(requireNonNull(desired.get(address)).dependencies()))
+                assertThat(finished.containsAll(
+                                requireNonNull(desired.get(address)).dependencies()))
                         .as("%s", address)
                         .isTrue();
             } else if (event instanceof Event.RefreshFinished(Address address, Duration _)) {
@@ -89,7 +90,10 @@ class RefresherTest {
 
     @Test
     void an_interrupt_cancels_the_running_read_and_starts_no_more() throws InterruptedException {
-        FakeTopologyBuilder builder = new FakeTopologyBuilder().resource("host.h").resource("service.s").dependsOn("host.h");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder()
+                .resource("host.h")
+                .resource("service.s")
+                .dependsOn("host.h");
         Thread caller = Thread.currentThread();
         BlockingQueue<Thread> interrupted = new LinkedBlockingQueue<>();
         onRefreshStarted("host", () -> {
@@ -109,7 +113,10 @@ class RefresherTest {
 
     @Test
     void a_bug_in_one_read_ends_the_refresh_and_is_reported_with_its_cause() {
-        FakeTopologyBuilder builder = new FakeTopologyBuilder().resource("service.s").resource("host.h").dependsOn("service.s");
+        FakeTopologyBuilder builder = new FakeTopologyBuilder()
+                .resource("service.s")
+                .resource("host.h")
+                .dependsOn("service.s");
         Error bug = new NoClassDefFoundError("Screen");
         onRefreshStarted("service", () -> {
             throw bug;
@@ -122,7 +129,8 @@ class RefresherTest {
 
     private Refresher.Result refresh(FakeTopologyBuilder builder) throws InterruptedException {
         State state = new State("lineage", 0, "test", new TreeMap<>(), new TreeMap<>());
-        return new Refresher(fixture.context()).refresh(state, builder.topology().resources(), "test");
+        return new Refresher(fixture.context())
+                .refresh(state, builder.topology().resources(), "test");
     }
 
     private void onRefreshStarted(String kind, Runnable action) {

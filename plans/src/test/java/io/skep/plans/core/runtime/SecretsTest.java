@@ -81,7 +81,8 @@ class SecretsTest {
         assertNoCanary(fixture.events.toString(), description);
         try (var files = Files.walk(fixture.directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertNoCanary(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1), description + ": " + file);
+                assertNoCanary(
+                        new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1), description + ": " + file);
             }
         }
     }

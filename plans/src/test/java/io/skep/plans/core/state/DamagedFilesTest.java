@@ -59,7 +59,8 @@ class DamagedFilesTest {
         for (String version : List.of("version1/state.json", "version2/state/state-1.json")) {
             byte[] original = fixture(version);
             String before = json.toJson(codec.snapshot(original, "it"));
-            assertRejectedOrUnchanged(original, before, bytes -> json.toJson(codec.snapshot(bytes, "it")), version, SMALL_FILES / 2);
+            assertRejectedOrUnchanged(
+                    original, before, bytes -> json.toJson(codec.snapshot(bytes, "it")), version, SMALL_FILES / 2);
         }
     }
 
@@ -67,7 +68,8 @@ class DamagedFilesTest {
     void a_damaged_journal_is_rejected_or_a_prefix_of_the_original() {
         for (String version : List.of("version1/journal.jsonl", "version2/state/journal-2.jsonl")) {
             byte[] original = fixture(version);
-            List<JournalCodec.Line> before = codec.journal("").read(original, "it").lines();
+            List<JournalCodec.Line> before =
+                    codec.journal("").read(original, "it").lines();
             for (int attempt = 0; attempt < SMALL_FILES / 2; attempt++) {
                 byte[] damaged = damage(original, version.startsWith("version1"));
                 try {
@@ -83,7 +85,8 @@ class DamagedFilesTest {
                     assertThat(e.getMessage()).contains("it");
                 } catch (RuntimeException | StackOverflowError | OutOfMemoryError crash) {
                     fail(
-                            "crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), attempt, version, excerpt(damaged)),
+                            "crash, seed %d, try %d of %s:%n%s"
+                                    .formatted(Soak.seed(), attempt, version, excerpt(damaged)),
                             crash);
                 }
             }
@@ -125,19 +128,24 @@ class DamagedFilesTest {
         String read(byte[] bytes);
     }
 
-    private void assertRejectedOrUnchanged(byte[] original, String before, Reader reader, String version, int attempts) {
+    private void assertRejectedOrUnchanged(
+            byte[] original, String before, Reader reader, String version, int attempts) {
         for (int attempt = 0; attempt < attempts; attempt++) {
             boolean forged = random.nextInt(4) == 0;
             byte[] damaged = forged ? forge(original) : damage(original, false);
             try {
                 String after = reader.read(damaged);
                 if (!forged && !after.equals(before)) {
-                    fail("content changed silently, seed %d, try %d of %s:%n%s", Soak.seed(), attempt, version, excerpt(damaged));
+                    fail(
+                            "content changed silently, seed %d, try %d of %s:%n%s",
+                            Soak.seed(), attempt, version, excerpt(damaged));
                 }
             } catch (UserError e) {
                 assertThat(e.getMessage()).contains("it");
             } catch (RuntimeException | StackOverflowError | OutOfMemoryError crash) {
-                fail("crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), attempt, version, excerpt(damaged)), crash);
+                fail(
+                        "crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), attempt, version, excerpt(damaged)),
+                        crash);
             }
         }
         Soak.report(attempts + " damaged files like " + version + ", 0 crashes, 0 silent changes");
@@ -154,7 +162,8 @@ class DamagedFilesTest {
         try {
             var document = (tools.jackson.databind.node.ObjectNode) json.parse(text);
             String content = document.has("plan") ? "plan" : "state";
-            String checksumInput = "{\"format_version\":2,\"" + content + "\":" + json.toJson(document.path(content)) + "}";
+            String checksumInput =
+                    "{\"format_version\":2,\"" + content + "\":" + json.toJson(document.path(content)) + "}";
             document.put("format_version", 2);
             document.put("checksum", "sha256:" + sha256(checksumInput));
             return json.toJson(document).getBytes(StandardCharsets.UTF_8);
@@ -177,7 +186,9 @@ class DamagedFilesTest {
         byte[] bytes = original.clone();
         int times = 1 + random.nextInt(3);
         for (int time = 0; time < times && bytes.length > 2; time++) {
-            bytes = mutations(keepLineOrder).get(random.nextInt(mutations(keepLineOrder).size())).apply(bytes);
+            bytes = mutations(keepLineOrder)
+                    .get(random.nextInt(mutations(keepLineOrder).size()))
+                    .apply(bytes);
         }
         return bytes;
     }

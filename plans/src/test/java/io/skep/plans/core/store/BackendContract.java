@@ -66,7 +66,8 @@ public abstract class BackendContract {
 
     @Test
     void appended_content_is_visible_immediately() {
-        try (Backend.Appender appender = backend().createAppendable("journal-1.jsonl").orElseThrow()) {
+        try (Backend.Appender appender =
+                backend().createAppendable("journal-1.jsonl").orElseThrow()) {
             assertThat(read("journal-1.jsonl")).contains("");
             appender.append(utf8("a\n"));
             assertThat(read("journal-1.jsonl")).contains("a\n");
@@ -81,7 +82,8 @@ public abstract class BackendContract {
     @Test
     void an_interrupted_thread_can_read_and_write() {
         Thread.currentThread().interrupt();
-        try (Backend.Appender appender = backend().createAppendable("journal-1.jsonl").orElseThrow()) {
+        try (Backend.Appender appender =
+                backend().createAppendable("journal-1.jsonl").orElseThrow()) {
             appender.append(utf8("a\n"));
             assertThat(backend().create("state-1.json", utf8("one"))).isTrue();
             assertThat(backend().read("state-1.json")).isPresent();

@@ -356,7 +356,8 @@ class BackendStateStoreTest {
     @Test
     void a_replaced_state_has_the_next_serial() {
         State old = createState();
-        State changed = store.replace(old, old.with(ResourceState.settled(HOST, spec("a"), Entries.NONE, new TreeSet<>())));
+        State changed =
+                store.replace(old, old.with(ResourceState.settled(HOST, spec("a"), Entries.NONE, new TreeSet<>())));
 
         assertThat(changed.serial()).isEqualTo(1);
         assertThat(loadState()).isEqualTo(changed);

@@ -39,7 +39,8 @@ class PassphraseFileTest {
     void still_decrypts_a_state_that_was_encrypted_with_the_byte_order_mark() throws IOException {
         Files.writeString(directory.resolve("pass"), "\uFEFF" + PASSPHRASE + "\n");
 
-        byte[] encrypted = encryption("SKEP_STATE_PASSPHRASE", "\uFEFF" + PASSPHRASE).encrypt(CONTEXT, DOCUMENT);
+        byte[] encrypted =
+                encryption("SKEP_STATE_PASSPHRASE", "\uFEFF" + PASSPHRASE).encrypt(CONTEXT, DOCUMENT);
 
         assertThat(encryption("SKEP_STATE_PASSPHRASE_FILE", "pass").decrypt("state", encrypted, "state"))
                 .isEqualTo(DOCUMENT);

@@ -44,7 +44,10 @@ public abstract class StateStoreContract {
     private static final Address HOST = Address.of("host", "a");
     private static final Entries SPEC = Entries.NONE.with("size", Values.text("canary"));
     private static final JournalEntry BEGUN = new JournalEntry.Begun(
-            "host.a/1-make", HOST, "Make a", Optional.of(new Intent(ResourceStatus.MAKING, true, SPEC, new TreeSet<>())));
+            "host.a/1-make",
+            HOST,
+            "Make a",
+            Optional.of(new Intent(ResourceStatus.MAKING, true, SPEC, new TreeSet<>())));
     private static final JournalEntry SETTLED =
             new JournalEntry.Settled(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>()));
 
@@ -112,8 +115,8 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void shares_generated_keys_encrypted_and_deletes_them_with_their_host(
-            @TempDir Path first, @TempDir Path second) throws Exception {
+    void shares_generated_keys_encrypted_and_deletes_them_with_their_host(@TempDir Path first, @TempDir Path second)
+            throws Exception {
         BackendStateStore store = checkout(first);
         try (StateLock _ = store.lock("apply", Duration.ZERO)) {
             Journal journal = store.openJournal(store.create("shop", "lineage"), "shop", "plan");
@@ -172,7 +175,8 @@ public abstract class StateStoreContract {
     @Test
     void replace_increments_the_serial_and_rejects_a_stale_state() {
         State old = initializeState();
-        State changed = store().replace(old, old.with(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>())));
+        State changed =
+                store().replace(old, old.with(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>())));
 
         assertThat(changed.serial()).isEqualTo(1);
         assertThat(currentState()).isEqualTo(changed);
@@ -199,7 +203,8 @@ public abstract class StateStoreContract {
             Journal journal = stalled.openJournal(state, "shop", "plan");
             journal.append(List.of(BEGUN));
             store().leases()
-                    .forceUnlock(store().leases().holder().orElseThrow().record().id());
+                    .forceUnlock(
+                            store().leases().holder().orElseThrow().record().id());
             BackendStateStore other = store();
             try (StateLock _ = other.lock("apply", Duration.ZERO)) {
                 other.openJournal(currentState(), "shop", "plan").append(List.of(SETTLED));
@@ -207,7 +212,8 @@ public abstract class StateStoreContract {
                 assertThatThrownBy(() -> journal.append(List.of(new JournalEntry.Gone(HOST))))
                         .isInstanceOf(StateLockedException.class);
                 assertThatThrownBy(() -> journal.close(state)).isInstanceOf(StateLockedException.class);
-                assertThatThrownBy(() -> stalled.openJournal(state, "shop", "plan")).isInstanceOf(StateLockedException.class);
+                assertThatThrownBy(() -> stalled.openJournal(state, "shop", "plan"))
+                        .isInstanceOf(StateLockedException.class);
             }
         }
         assertThat(currentState().serial()).isEqualTo(2);
@@ -248,6 +254,8 @@ public abstract class StateStoreContract {
         assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("state-2.json");
         older[older.length - 2] ^= 1;
         backend().put(ObjectName.SNAPSHOT.of(2), older);
-        assertThatThrownBy(this::currentState).isInstanceOf(UserError.class).hasMessageContaining("without the encryption key");
+        assertThatThrownBy(this::currentState)
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("without the encryption key");
     }
 }

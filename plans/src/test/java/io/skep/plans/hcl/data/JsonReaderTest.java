@@ -57,7 +57,8 @@ class JsonReaderTest {
                 "{\"swarm\": [[{}]]}  ## 1:12-16 Invalid block ## needs a mapping here",
                 "{\"a\": 1e9999}      ## 1:7-13 Number out of range ## 1000",
             })
-    void reports_an_error_with_its_range_and_an_explanation(String text, String expectedSummary, String expectedDetail) {
+    void reports_an_error_with_its_range_and_an_explanation(
+            String text, String expectedSummary, String expectedDetail) {
         List<Diagnostic> diagnostics = DataSnippets.diagnosticsOf("t.json", text.replace("|", "\n"));
         assertThat(diagnostics).extracting(DataSnippets::summarize).containsExactly(expectedSummary);
         assertThat(diagnostics.getFirst().detail()).contains(expectedDetail);

@@ -64,7 +64,8 @@ class ObjectToBodyTest {
 
     @Test
     void names_that_are_not_block_types_remain_attributes() {
-        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", "engine: {a: 1}\n"))).isEqualTo("engine = {'a' = 1}");
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", "engine: {a: 1}\n")))
+                .isEqualTo("engine = {'a' = 1}");
     }
 
     @Test

@@ -45,6 +45,10 @@ class RangesInStringsTest {
         List<Diagnostic> diagnostics = DataSnippets.diagnosticsOf(name, source);
 
         assertThat(diagnostics).extracting(DataSnippets::summarize).hasSize(1);
-        assertThat(diagnostics).extracting(DataSnippets::summarize).first().asString().startsWith(expectedRange + " ");
+        assertThat(diagnostics)
+                .extracting(DataSnippets::summarize)
+                .first()
+                .asString()
+                .startsWith(expectedRange + " ");
     }
 }

@@ -50,7 +50,8 @@ class YamlReaderTest {
     void values_follow_the_core_schema(String text, String expected) {
         String yaml = "v: " + text.replace("|| ", "|\n ").replaceAll("\\|(?!\n)", "\n");
         Body body = DataSnippets.read("t.yaml", yaml + "\n");
-        assertThat(SyntaxPrinter.print(body.attributes().getFirst().expression())).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(body.attributes().getFirst().expression()))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -80,7 +81,8 @@ class YamlReaderTest {
 
     @Test
     void resolves_an_alias_to_its_anchored_value() {
-        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", "a: &l [1, 2]\nb: *l\n"))).isEqualTo("a = [1, 2]; b = [1, 2]");
+        assertThat(SyntaxPrinter.print(DataSnippets.read("t.yaml", "a: &l [1, 2]\nb: *l\n")))
+                .isEqualTo("a = [1, 2]; b = [1, 2]");
     }
 
     @Test

@@ -59,7 +59,8 @@ class DiagnosticRendererTest {
 
     @Test
     void applies_the_style_supplied_by_the_caller() {
-        DiagnosticRenderer styledRenderer = new DiagnosticRenderer(Sources.NONE, (part, content) -> "<" + part + ":" + content + ">", 78);
+        DiagnosticRenderer styledRenderer =
+                new DiagnosticRenderer(Sources.NONE, (part, content) -> "<" + part + ":" + content + ">", 78);
         assertThat(styledRenderer.render(Diagnostic.error("E", "D.").withHint("H")))
                 .isEqualTo("<ERROR_HEADING:Error: E>\n\nD.\n<HINT:H>\n");
     }

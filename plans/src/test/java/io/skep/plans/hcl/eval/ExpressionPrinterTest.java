@@ -35,7 +35,8 @@ class ExpressionPrinterTest {
 
     @Test
     void prints_a_heredoc_as_a_quoted_string() {
-        assertThat(ExpressionPrinter.print(parse("<<-EOT\n  a ${b}\n  c\n  EOT\n"))).isEqualTo("\"a ${b}\\nc\\n\"");
+        assertThat(ExpressionPrinter.print(parse("<<-EOT\n  a ${b}\n  c\n  EOT\n")))
+                .isEqualTo("\"a ${b}\\nc\\n\"");
     }
 
     private static Expression parse(String text) {

@@ -27,7 +27,9 @@ class LimitsTest {
 
         new Evaluator(Functions.in(Path.of("."))).evaluate(deep, Scope.EMPTY, diagnostics);
 
-        assertThat(diagnostics.list()).extracting(diagnostic -> diagnostic.summary()).containsExactly("Expression too deep");
+        assertThat(diagnostics.list())
+                .extracting(diagnostic -> diagnostic.summary())
+                .containsExactly("Expression too deep");
     }
 
     @Test
@@ -48,7 +50,9 @@ class LimitsTest {
 
     @Test
     void rejects_a_number_that_exceeds_the_digit_limit() {
-        assertThat(ExpressionTester.withEmptyScope().errors("pow(1e900, 2) * pow(1e900, 2)")).contains("too large");
-        assertThat(ExpressionTester.withEmptyScope().errors("1e900 * 1e900 * 1e900")).contains("Number too large");
+        assertThat(ExpressionTester.withEmptyScope().errors("pow(1e900, 2) * pow(1e900, 2)"))
+                .contains("too large");
+        assertThat(ExpressionTester.withEmptyScope().errors("1e900 * 1e900 * 1e900"))
+                .contains("Number too large");
     }
 }

@@ -192,7 +192,9 @@ class OpaqueValuesTest {
     @Test
     void diagnostics_show_the_referenced_values() {
         assertThat(evaluator.errors("var.port + host.web.role"))
-                .isEqualTo("1:12: Invalid operand; The + operator requires a number, but the operand is a string that cannot" + " be converted to a number. {var.port is 80, host.web.role is \"manager\"}");
+                .isEqualTo(
+                        "1:12: Invalid operand; The + operator requires a number, but the operand is a string that cannot"
+                                + " be converted to a number. {var.port is 80, host.web.role is \"manager\"}");
     }
 
     @Test

@@ -123,7 +123,10 @@ class RejectionTest {
     @ParameterizedTest
     @MethodSource("several")
     void reports_all_errors_of_an_expression_together(String expression, String expected) {
-        assertThat(ExpressionTester.withEmptyScope().errors(expression).lines().map(line -> line.replaceFirst(";.*", "")))
+        assertThat(ExpressionTester.withEmptyScope()
+                        .errors(expression)
+                        .lines()
+                        .map(line -> line.replaceFirst(";.*", "")))
                 .containsExactlyElementsOf(List.of(expected.split(" and ")));
     }
 }

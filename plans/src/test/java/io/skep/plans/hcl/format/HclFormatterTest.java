@@ -125,7 +125,8 @@ class HclFormatterTest {
             })
     void rejects_a_syntax_error_with_its_range(String text) {
         Diagnostics diagnostics = new Diagnostics();
-        assertThat(HclFormatter.format(new SourceFile("test.hcl", text), diagnostics)).isEmpty();
+        assertThat(HclFormatter.format(new SourceFile("test.hcl", text), diagnostics))
+                .isEmpty();
         assertThat(diagnostics.hasErrors()).isTrue();
         assertThat(diagnostics.list().getFirst().subject()).isPresent();
     }

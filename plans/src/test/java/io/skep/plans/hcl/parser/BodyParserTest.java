@@ -29,7 +29,8 @@ class BodyParserTest {
                 "for = 1|if = 2|in { null = 3 }   # for = 1; if = 2; in { null = 3 }",
             })
     void a_body_holds_attributes_and_blocks(String text, String expected) {
-        assertThat(SyntaxPrinter.print(HclSnippets.body(text.replace("|", "\n")))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.body(text.replace("|", "\n"))))
+                .isEqualTo(expected);
     }
 
     @Test

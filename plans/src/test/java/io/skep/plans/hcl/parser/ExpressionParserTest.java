@@ -116,7 +116,8 @@ class ExpressionParserTest {
                 "{ a = 1 /* x */, b = 2 } ## {'a' = 1, 'b' = 2}",
             })
     void skips_newlines_and_comments_inside_brackets(String text, String expected) {
-        assertThat(SyntaxPrinter.print(HclSnippets.attribute("v = " + text.replace("\\n", "\n")))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("v = " + text.replace("\\n", "\n"))))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest

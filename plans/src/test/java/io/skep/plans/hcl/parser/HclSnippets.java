@@ -30,8 +30,8 @@ final class HclSnippets {
 
     static Body body(String text) {
         Diagnostics diagnostics = new Diagnostics();
-        Body body =
-                HclSyntax.parseHcl(new SourceFile("test.hcl", text), diagnostics).body();
+        Body body = HclSyntax.parseHcl(new SourceFile("test.hcl", text), diagnostics)
+                .body();
         assertThat(diagnostics.list()).isEmpty();
         return body;
     }

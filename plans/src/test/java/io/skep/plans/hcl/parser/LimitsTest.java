@@ -46,7 +46,8 @@ class LimitsTest {
 
     @Test
     void accepts_a_hundred_nesting_levels() {
-        assertThat(HclSnippets.diagnosticsOf("a = " + "[".repeat(100) + "]".repeat(100))).isEmpty();
+        assertThat(HclSnippets.diagnosticsOf("a = " + "[".repeat(100) + "]".repeat(100)))
+                .isEmpty();
     }
 
     @Test

@@ -98,7 +98,8 @@ class RejectionsTest {
                 "= 1                  ## 1:1-2 Attribute or block expected    ## Found here: \"=\"",
             })
     void reports_each_error_once_with_its_range_and_advice(String text, String expectedSummary, String expectedDetail) {
-        List<Diagnostic> diagnostics = HclSnippets.diagnosticsOf(text.replace("|", "\n").replace("b \n c", "b | c"));
+        List<Diagnostic> diagnostics =
+                HclSnippets.diagnosticsOf(text.replace("|", "\n").replace("b \n c", "b | c"));
         assertThat(diagnostics).extracting(HclSnippets::summarize).containsExactly(expectedSummary);
         assertThat(diagnostics.getFirst().toString()).contains(expectedDetail);
     }

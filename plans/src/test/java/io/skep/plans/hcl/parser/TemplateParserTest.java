@@ -66,13 +66,15 @@ class TemplateParserTest {
                 "f(<<E|x|E|, 1)                   # f('x\\n', 1)",
             })
     void a_heredoc_is_a_template(String text, String expected) {
-        assertThat(SyntaxPrinter.print(HclSnippets.expression(text.replace("|", "\n")))).isEqualTo(expected);
+        assertThat(SyntaxPrinter.print(HclSnippets.expression(text.replace("|", "\n"))))
+                .isEqualTo(expected);
     }
 
     @Test
     void a_heredoc_may_end_with_the_file_or_after_a_carriage_return() {
         assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = <<E\nx\nE"))).isEqualTo("'x\\n'");
-        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = <<E\r\nx\r\nE\r\n"))).isEqualTo("'x\r\\n'");
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = <<E\r\nx\r\nE\r\n")))
+                .isEqualTo("'x\r\\n'");
     }
 
     @ParameterizedTest
@@ -92,6 +94,7 @@ class TemplateParserTest {
 
     @Test
     void an_interpolation_may_span_several_lines() {
-        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = \"${\n  x +\n  1\n}\"\n"))).isEqualTo("W{(x + 1)}");
+        assertThat(SyntaxPrinter.print(HclSnippets.attribute("a = \"${\n  x +\n  1\n}\"\n")))
+                .isEqualTo("W{(x + 1)}");
     }
 }

@@ -30,7 +30,8 @@ public final class SyntaxPrinter {
             case Binary binary ->
                 "(" + print(binary.left()) + " " + binary.operator().symbol() + " " + print(binary.right()) + ")";
             case Conditional conditional ->
-                "(" + print(conditional.condition()) + " ? " + print(conditional.whenTrue()) + " : " + print(conditional.whenFalse()) + ")";
+                "(" + print(conditional.condition()) + " ? " + print(conditional.whenTrue()) + " : "
+                        + print(conditional.whenFalse()) + ")";
             case TupleConstructor tuple -> "[" + list(tuple.items()) + "]";
             case ObjectConstructor object ->
                 object.entries().stream()
@@ -63,7 +64,8 @@ public final class SyntaxPrinter {
             case TemplatePart.Text text -> text.value().replace("\n", "\\n");
             case TemplatePart.Interpolation interpolation -> "$" + print(interpolation.expression());
             case TemplatePart.IfDirective conditional ->
-                "if " + print(conditional.condition()) + parts(conditional.whenTrue()) + "else" + parts(conditional.whenFalse());
+                "if " + print(conditional.condition()) + parts(conditional.whenTrue()) + "else"
+                        + parts(conditional.whenFalse());
             case TemplatePart.ForDirective loop ->
                 "for " + names(loop.keyVariable(), loop.valueVariable()) + " in " + print(loop.collection())
                         + parts(loop.body());

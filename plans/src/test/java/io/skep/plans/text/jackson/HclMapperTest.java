@@ -223,7 +223,8 @@ class HclMapperTest {
     void written_output_round_trips() {
         Fleet fleet = mapper.readValue(FLEET, Fleet.class);
         assertThat(mapper.writeValueAsString(fleet)).isEqualTo(FLEET);
-        HostsByName hostsByName = new HostsByName(new LinkedHashMap<>(Map.of("a", fleet.host().getFirst())));
+        HostsByName hostsByName =
+                new HostsByName(new LinkedHashMap<>(Map.of("a", fleet.host().getFirst())));
         assertThat(mapper.readValue(mapper.writeValueAsString(hostsByName), HostsByName.class))
                 .isEqualTo(new HostsByName(Map.of("a", fleet.host().getFirst())));
     }

@@ -98,8 +98,8 @@ class HclParserTest {
         try (JsonParser parser = new HclFactory().createParser(ObjectReadContext.empty(), hcl)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 TokenStreamLocation location = parser.currentTokenLocation();
-                locations.add(token + " " + location.getLineNr() + ":" + location.getColumnNr() + " " + location.getCharOffset()
-                        + " " + location.getByteOffset());
+                locations.add(token + " " + location.getLineNr() + ":" + location.getColumnNr() + " "
+                        + location.getCharOffset() + " " + location.getByteOffset());
             }
         }
         assertThat(locations)

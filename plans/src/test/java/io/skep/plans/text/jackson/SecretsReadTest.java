@@ -42,7 +42,8 @@ class SecretsReadTest {
         assertThatThrownBy(() -> MAPPER.readTree("a = " + expression))
                 .isInstanceOfSatisfying(StreamReadException.class, exception -> {
                     assertThat(exception.getOriginalMessage())
-                            .isEqualTo("The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().");
+                            .isEqualTo(
+                                    "The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().");
                     assertThat(exception.getLocation().getColumnNr()).isEqualTo(5);
                     assertThat(exception.toString()).doesNotContain("unter2").doesNotContain("HUNTER2");
                 });
@@ -50,7 +51,8 @@ class SecretsReadTest {
 
     @Test
     void rejects_a_secret_when_binding_to_an_object() {
-        assertThatThrownBy(() -> MAPPER.readValue("user = var.user\npasswords = [\n  var.password\n]", Credentials.class))
+        assertThatThrownBy(
+                        () -> MAPPER.readValue("user = var.user\npasswords = [\n  var.password\n]", Credentials.class))
                 .isInstanceOf(StreamReadException.class)
                 .hasMessageContaining("The value is a secret")
                 .hasMessageContaining("line: 3, column: 3");

@@ -51,7 +51,8 @@ class ConsoleTest {
     private static void assertResultsMatch(List<Corpus.Entry> entries, UnaryOperator<String> evaluator) {
         List<String> mismatches = entries.stream()
                 .filter(entry -> !evaluator.apply(entry.expression()).equals(entry.skep()))
-                .map(entry -> entry.expression() + " evaluates to " + evaluator.apply(entry.expression()) + ", expected " + entry.skep())
+                .map(entry -> entry.expression() + " evaluates to " + evaluator.apply(entry.expression())
+                        + ", expected " + entry.skep())
                 .toList();
         assertThat(mismatches).isEmpty();
     }

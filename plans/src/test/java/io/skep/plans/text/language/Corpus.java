@@ -67,7 +67,8 @@ final class Corpus {
     static String evaluate(String expression) {
         Diagnostics diagnostics = new Diagnostics();
         return HclSyntax.parseExpression(new SourceFile("console", "jsonencode(" + expression + ")"), diagnostics)
-                .flatMap(parsed -> new Evaluator(Functions.in(dataDirectory())).evaluate(parsed, Scope.EMPTY, diagnostics))
+                .flatMap(parsed ->
+                        new Evaluator(Functions.in(dataDirectory())).evaluate(parsed, Scope.EMPTY, diagnostics))
                 .map(value -> OpaqueValues.reveal(value) instanceof Value.Text(String json) ? json : ERROR)
                 .orElse(ERROR);
     }

@@ -108,7 +108,8 @@ class EveryFunctionTest {
         Value result = evaluate(parse(substitution.text), Map.of("hidden", secret));
 
         assertThat(OpaqueValues.containsSecret(result)).isEqualTo(!NON_PROPAGATING.contains(substitution.function));
-        assertThat(OpaqueValues.reveal(result).equals(OpaqueValues.reveal(evaluate(parse(substitution.text), Map.of("hidden", plainValue)))))
+        assertThat(OpaqueValues.reveal(result)
+                        .equals(OpaqueValues.reveal(evaluate(parse(substitution.text), Map.of("hidden", plainValue)))))
                 .isEqualTo(!substitution.function.equals("issensitive"));
         if (result instanceof Secret(Value inner, Source source)
                 && !source.expression().equals("var.hidden")) {

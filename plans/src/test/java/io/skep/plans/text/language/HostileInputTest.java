@@ -77,7 +77,9 @@ class HostileInputTest {
         for (int seed = 0; seed < inputCount; seed++) {
             FuzzInputGenerator generator = new FuzzInputGenerator(seed, functions);
             String name = List.of("t.hcl", "t.hcl", "t.json", "t.yaml").get(seed % 4);
-            String text = name.endsWith("hcl") ? generator.hcl() : name.endsWith("json") ? generator.json() : generator.yaml();
+            String text = name.endsWith("hcl")
+                    ? generator.hcl()
+                    : name.endsWith("json") ? generator.json() : generator.yaml();
             try {
                 parseAndEvaluate(name, text);
             } catch (Throwable e) {
@@ -175,7 +177,9 @@ class HostileInputTest {
     private static void parseAndEvaluate(String name, String text) {
         Diagnostics diagnostics = new Diagnostics();
         SourceFile source = new SourceFile(name, text);
-        new DocumentReader(SHAPES, diagnostics).read(source).ifPresent(document -> evaluateAll(document.body(), diagnostics));
+        new DocumentReader(SHAPES, diagnostics)
+                .read(source)
+                .ifPresent(document -> evaluateAll(document.body(), diagnostics));
         for (Diagnostic diagnostic : diagnostics.list()) {
             assertThat(diagnostic.summary()).isNotBlank();
             assertThat(diagnostic.subject()).isPresent();
@@ -198,7 +202,8 @@ class HostileInputTest {
             assertThat(ExpressionPrinter.print(attribute.expression())).isNotNull();
             new Evaluator(FUNCTIONS)
                     .evaluate(attribute.expression(), SCOPE, diagnostics)
-                    .ifPresent(value -> assertThat(ValuePrinter.summarize(value)).isNotNull());
+                    .ifPresent(
+                            value -> assertThat(ValuePrinter.summarize(value)).isNotNull());
         });
         for (Block block : body.blocks()) {
             evaluateAll(block.body(), diagnostics);

@@ -53,6 +53,9 @@ class LanguageGuideTest {
         return Files.readString(
                 Files.exists(localGuide)
                         ? localGuide
-                        : workingDirectory.resolveSibling("docs").resolve("reference").resolve("language.md"));
+                        : workingDirectory
+                                .resolveSibling("docs")
+                                .resolve("reference")
+                                .resolve("language.md"));
     }
 }

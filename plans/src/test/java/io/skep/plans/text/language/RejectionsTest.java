@@ -31,7 +31,11 @@ class RejectionsTest {
         HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), diagnostics);
 
         assertThat(diagnostics.list().stream()
-                        .map(diagnostic -> diagnostic.subject().orElseThrow().start().line() + ":"
+                        .map(diagnostic -> diagnostic
+                                        .subject()
+                                        .orElseThrow()
+                                        .start()
+                                        .line() + ":"
                                 + diagnostic.subject().orElseThrow().start().column() + " " + diagnostic.summary())
                         .collect(Collectors.joining("; ")))
                 .isEqualTo(expected);

@@ -98,7 +98,8 @@ class TerraformTest {
                 batch.stream()
                         .map(entry -> "try(jsonencode(" + entry.expression() + "), \"" + Corpus.ERROR + "\")")
                         .toList());
-        String base64 = runConsole("base64encode(jsonencode([" + expressions + "]))").replace("\"", "");
+        String base64 =
+                runConsole("base64encode(jsonencode([" + expressions + "]))").replace("\"", "");
         Value json = Json.parse(new String(java.util.Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
         return ((Items) json).items().stream().map(item -> ((Text) item).text()).toList();
     }
@@ -110,9 +111,14 @@ class TerraformTest {
     private void assumeTerraform(String subject) throws Exception {
         boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(path -> Files.isExecutable(Path.of(path, "terraform")));
-        String version = isInstalled ? runTerraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
+        String version =
+                isInstalled ? runTerraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
         boolean isExpectedVersion = version.startsWith(VERSION);
-        System.out.println("TerraformTest: " + subject + (isExpectedVersion ? " compared with " : " NOT compared with Terraform, only with its recorded results: ") + version);
+        System.out.println("TerraformTest: " + subject
+                + (isExpectedVersion
+                        ? " compared with "
+                        : " NOT compared with Terraform, only with its recorded results: ")
+                + version);
         assumeTrue(isExpectedVersion, "put " + VERSION + "x on the PATH to verify the recorded results");
     }
 
@@ -135,7 +141,8 @@ class TerraformTest {
     private void copyFiles() throws IOException {
         try (Stream<Path> files = Files.walk(Corpus.dataDirectory())) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = directory.resolve(Corpus.dataDirectory().relativize(file).toString());
+                Path copy = directory.resolve(
+                        Corpus.dataDirectory().relativize(file).toString());
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }

@@ -81,14 +81,17 @@ public final class DaemonSettings {
         ObjectNode merged = current.deepCopy();
         dropped.entries().keySet().stream()
                 .filter(name -> !name.equals(LABELS) && !spec.entries().containsKey(name))
-                .forEach(name -> Optional.ofNullable(KEYS_BY_ATTRIBUTE.get(name)).ifPresent(merged::remove));
+                .forEach(
+                        name -> Optional.ofNullable(KEYS_BY_ATTRIBUTE.get(name)).ifPresent(merged::remove));
         Values.entriesOf(dropped, OPTIONS).entries().keySet().forEach(merged::remove);
         KEYS_BY_ATTRIBUTE.forEach((name, key) -> {
             if (spec.entries().containsKey(name) && !name.equals(LABELS)) {
                 putIfChanged(merged, key, JsonValues.toJson(spec.get(name)));
             }
         });
-        Values.entriesOf(spec, OPTIONS).entries().forEach((key, value) -> putIfChanged(merged, key, JsonValues.toJson(value)));
+        Values.entriesOf(spec, OPTIONS)
+                .entries()
+                .forEach((key, value) -> putIfChanged(merged, key, JsonValues.toJson(value)));
         LogLimit.removeOnDriverChange(current, merged, spec);
         mergeLabels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(dropped, LABELS));
         if (spec.get(EngineSpec.TLS) instanceof Entries) {
@@ -135,7 +138,8 @@ public final class DaemonSettings {
     public static boolean requiresClientCertificates(ObjectNode file) {
         return file.path(TLS_VERIFY).asBoolean(false)
                 && TLS_FILE_KEYS.entrySet().stream()
-                        .allMatch(entry -> file.path(entry.getKey()).asString("").equals(entry.getValue()));
+                        .allMatch(
+                                entry -> file.path(entry.getKey()).asString("").equals(entry.getValue()));
     }
 
     /** Returns the keys whose values differ between two files. */

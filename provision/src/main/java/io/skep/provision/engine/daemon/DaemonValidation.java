@@ -1,11 +1,11 @@
 package io.skep.provision.engine.daemon;
 
-import java.util.List;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +43,8 @@ public final class DaemonValidation {
     private DaemonValidation() {}
 
     /** Returns dockerd's reason for rejecting the file, or empty if the file is valid. */
-    public static Optional<String> findRejection(ReadOnlyConnection host, ObjectNode daemon) throws RemoteException, InterruptedException {
+    public static Optional<String> findRejection(ReadOnlyConnection host, ObjectNode daemon)
+            throws RemoteException, InterruptedException {
         String level = daemon.path("log-level").asString("");
         if (!LOG_LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
             return Optional.of("invalid logging level: " + level);

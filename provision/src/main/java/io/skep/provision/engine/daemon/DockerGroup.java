@@ -32,7 +32,8 @@ public final class DockerGroup {
      * Returns the members that the configuration or the state lists, or an absent value if there are none. Queries the
      * host only if either lists a user.
      */
-    public static Value observe(ReadOnlyConnection host, RefreshTarget target) throws RemoteException, InterruptedException {
+    public static Value observe(ReadOnlyConnection host, RefreshTarget target)
+            throws RemoteException, InterruptedException {
         SortedSet<String> managedUsers = usersOf(target.desired().orElse(Entries.NONE));
         managedUsers.addAll(usersOf(target.stored().orElse(Entries.NONE)));
         if (!managedUsers.isEmpty()) {
@@ -47,7 +48,8 @@ public final class DockerGroup {
     }
 
     /** Adds the users to the group. Adds none of them if one does not exist on the host. */
-    public static void addMembers(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+    public static void addMembers(EngineHost host, SortedSet<String> users)
+            throws RemoteException, InterruptedException {
         SortedSet<String> missing = new TreeSet<>(users);
         if (!missing.isEmpty()) {
             missing.removeAll(readMembers(host.connection()));
@@ -59,7 +61,8 @@ public final class DockerGroup {
     }
 
     /** Fails if any of the users does not exist on the host. */
-    public static void checkUsersExist(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+    public static void checkUsersExist(EngineHost host, SortedSet<String> users)
+            throws RemoteException, InterruptedException {
         List<String> unknown = new ArrayList<>();
         for (String user : users) {
             if (!host.connection().look(lookupCommand(user)).isSuccess()) {
@@ -67,12 +70,15 @@ public final class DockerGroup {
             }
         }
         if (!unknown.isEmpty()) {
-            throw new UserError(host.name() + ": cannot add " + String.join(", ", unknown) + " to the docker group: no such user." + " Create the user on the host or remove it from users, then run `skep apply` again");
+            throw new UserError(
+                    host.name() + ": cannot add " + String.join(", ", unknown) + " to the docker group: no such user."
+                            + " Create the user on the host or remove it from users, then run `skep apply` again");
         }
     }
 
     /** Removes the users from the group, skipping those who are not members. */
-    public static void removeMembers(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+    public static void removeMembers(EngineHost host, SortedSet<String> users)
+            throws RemoteException, InterruptedException {
         SortedSet<String> toRemove = new TreeSet<>(users);
         if (!toRemove.isEmpty()) {
             toRemove.retainAll(readMembers(host.connection()));
@@ -88,11 +94,15 @@ public final class DockerGroup {
     }
 
     public static Command addCommand(String user, HostFacts facts) {
-        return usesBusyBox(facts) ? Command.mutating("addgroup", user, GROUP_NAME) : Command.mutating("gpasswd", "-a", user, GROUP_NAME);
+        return usesBusyBox(facts)
+                ? Command.mutating("addgroup", user, GROUP_NAME)
+                : Command.mutating("gpasswd", "-a", user, GROUP_NAME);
     }
 
     public static Command removeCommand(String user, HostFacts facts) {
-        return usesBusyBox(facts) ? Command.mutating("delgroup", user, GROUP_NAME) : Command.mutating("gpasswd", "-d", user, GROUP_NAME);
+        return usesBusyBox(facts)
+                ? Command.mutating("delgroup", user, GROUP_NAME)
+                : Command.mutating("gpasswd", "-d", user, GROUP_NAME);
     }
 
     /** Returns whether the host is Alpine, which manages groups with BusyBox's commands. */

@@ -20,7 +20,8 @@ public final class EngineEndpoint {
     public static Optional<String> of(Entries spec, Entries hostOutputs) {
         return EngineSpec.listenAddress(spec)
                 .flatMap(listen -> listen.isWildcard()
-                        ? Values.textOf(hostOutputs, "address").map(address -> bracketIfIpv6(address) + ":" + listen.port())
+                        ? Values.textOf(hostOutputs, "address")
+                                .map(address -> bracketIfIpv6(address) + ":" + listen.port())
                         : Optional.of(listen.hostAndPort()))
                 .map(hostAndPort -> "tcp://" + hostAndPort);
     }

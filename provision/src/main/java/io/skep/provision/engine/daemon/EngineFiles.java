@@ -29,7 +29,6 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     /** The symbolic link to the version in use. */
     public static final String STATIC_BINARIES = STATIC_VERSIONS + "/current";
 
-
     public static final String DAEMON_JSON = "/etc/docker/daemon.json";
     public static final String DROP_IN = "/etc/systemd/system/docker.service.d/skep.conf";
     static final String BACKUP_DIRECTORY = "/var/lib/skep/engine-before";
@@ -85,9 +84,12 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     /** Reads the files from a host. */
     public static EngineFiles read(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
         String daemon = readText(host, DAEMON_JSON);
-        Optional<ObjectNode> object = daemon.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(daemon);
+        Optional<ObjectNode> object =
+                daemon.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(daemon);
         return new EngineFiles(
-                object.orElseThrow(() -> new UserError(name + ": " + DAEMON_JSON + " is not a JSON object, so Docker Engine cannot read it either." + " Fix or remove the file on the host")),
+                object.orElseThrow(() -> new UserError(
+                        name + ": " + DAEMON_JSON + " is not a JSON object, so Docker Engine cannot read it either."
+                                + " Fix or remove the file on the host")),
                 readText(host, EnvironmentFile.of(host).path()),
                 TlsFiles.read(host));
     }

@@ -63,7 +63,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
             throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(spec, connection);
         boolean managesTls = tls.isPresent() || dropped.get(EngineSpec.TLS) instanceof Entries;
-        ObjectNode daemon = managesTls ? MachineUnit.preserveStorage(current.tls().machineDropIn(), current.daemon()) : current.daemon();
+        ObjectNode daemon = managesTls
+                ? MachineUnit.preserveStorage(current.tls().machineDropIn(), current.daemon())
+                : current.daemon();
         return new EngineFiles(
                 DaemonSettings.merge(daemon, spec, dropped),
                 EnvironmentFile.of(connection).render(spec),
@@ -81,7 +83,8 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
      *
      * @param reopenSockets whether to reopen the engine's sockets because their addresses have changed
      */
-    public Optional<String> restartAndVerify(Entries spec, boolean reopenSockets) throws RemoteException, InterruptedException {
+    public Optional<String> restartAndVerify(Entries spec, boolean reopenSockets)
+            throws RemoteException, InterruptedException {
         ServiceControl service = service();
         Optional<String> root = Values.textOf(spec, "data_root");
         if (Rootless.isRequested(spec) && root.isPresent()) {
@@ -89,7 +92,8 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         }
         CommandResult output = connection.run(reopenSockets ? service.reopen() : service.restart());
         if (!output.isSuccess() && !output.stdout().isBlank()) {
-            return Optional.of("its socket could not be opened: " + output.stdout().strip());
+            return Optional.of(
+                    "its socket could not be opened: " + output.stdout().strip());
         }
         if (!output.isSuccess()) {
             // If systemd refused to start the unit at all, the journal holds only lines of earlier runs.
@@ -106,24 +110,28 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
      * Returns the problem, if any, with an engine that has just started. The engine must match the spec and be able to
      * start a container.
      */
-    public Optional<String> checkHealth(EngineStatus status, Entries spec) throws RemoteException, InterruptedException {
+    public Optional<String> checkHealth(EngineStatus status, Entries spec)
+            throws RemoteException, InterruptedException {
         Optional<String> problem = checkRunning(status, spec);
         return problem.isPresent()
                 ? problem
-                : ContainerCheck.findFailure(this, List.of()).map(reason -> "it is running but cannot start a container: " + reason);
+                : ContainerCheck.findFailure(this, List.of())
+                        .map(reason -> "it is running but cannot start a container: " + reason);
     }
 
     /** Returns the problem if the engine is not running as the spec describes. */
-    public Optional<String> checkRunning(EngineStatus status, Entries spec) throws RemoteException, InterruptedException {
+    public Optional<String> checkRunning(EngineStatus status, Entries spec)
+            throws RemoteException, InterruptedException {
         if (status.daemon().isEmpty()) {
             return Optional.of(readFailureLog());
         }
         EngineStatus.Running running = status.daemon().get();
         if (!running.components().contains("runc")) {
-            return Optional.of("it is running but cannot start containers because runc does not work. " + readFailureLog());
+            return Optional.of(
+                    "it is running but cannot start containers because runc does not work. " + readFailureLog());
         }
-        Optional<String> mismatch =
-                findMismatch(spec, "storage_driver", running.storageDriver()).or(() -> findMismatch(spec, "data_root", running.dataRoot()));
+        Optional<String> mismatch = findMismatch(spec, "storage_driver", running.storageDriver())
+                .or(() -> findMismatch(spec, "data_root", running.dataRoot()));
         return mismatch.isPresent() ? mismatch : checkListening(spec);
     }
 
@@ -136,7 +144,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     /** Returns the last lines of the engine's log that explain a failure. */
     public String readFailureLog() throws RemoteException, InterruptedException {
         return String.join(
-                "; ", EngineService.failureReasons(connection.look(service().journal()).stdout()));
+                "; ",
+                EngineService.failureReasons(
+                        connection.look(service().journal()).stdout()));
     }
 
     /**
@@ -145,16 +155,23 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
      * @param restart whether an engine ran with the previous files; if not, the engine is left stopped
      * @param reopenSockets whether the listen addresses may differ from those in the previous files
      */
-    public UserError rollBack(String reason, boolean restart, boolean reopenSockets) throws RemoteException, InterruptedException {
+    public UserError rollBack(String reason, boolean restart, boolean reopenSockets)
+            throws RemoteException, InterruptedException {
         EngineFiles.requireSuccess(connection.run(EngineFiles.RESTORE));
         if (!restart) {
             connection.run(service().stop());
-            return new UserError(name + ": Docker Engine does not start with these settings: " + reason + ". The settings were rolled back. Correct them and run `skep apply` again");
+            return new UserError(name + ": Docker Engine does not start with these settings: " + reason
+                    + ". The settings were rolled back. Correct them and run `skep apply` again");
         }
         boolean recovered = connection
                 .run(reopenSockets ? service().reopen() : service().restart())
                 .isSuccess();
-        return new UserError(name + ": Docker Engine does not work with the new settings: " + reason + ". The previous settings were restored, " + (recovered ? "and the engine is running with them" : "but the engine does not start with them either: " + readFailureLog()) + ". Correct the engine's settings and run `skep apply` again");
+        return new UserError(name + ": Docker Engine does not work with the new settings: " + reason
+                + ". The previous settings were restored, "
+                + (recovered
+                        ? "and the engine is running with them"
+                        : "but the engine does not start with them either: " + readFailureLog())
+                + ". Correct the engine's settings and run `skep apply` again");
     }
 
     /** Returns the engine's outputs. */
@@ -172,6 +189,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     private static Optional<String> findMismatch(Entries spec, String attribute, String observed) {
         return Values.textOf(spec, attribute)
                 .filter(desired -> !desired.equals(observed))
-                .map(desired -> "it is running with " + attribute + " \"" + observed + "\" instead of \"" + desired + "\"");
+                .map(desired ->
+                        "it is running with " + attribute + " \"" + observed + "\" instead of \"" + desired + "\"");
     }
 }

@@ -42,17 +42,21 @@ public final class EngineOutputs {
      * clears any earlier value of that output.
      */
     public static Entries withPreviousVersion(Entries outputs, Entries stored, EngineStatus status) {
-        String currentVersion = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
+        String currentVersion =
+                status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
         return Values.textOf(stored, "version")
                 .filter(storedVersion -> !storedVersion.equals(currentVersion))
                 .map(storedVersion -> outputs.with(PREVIOUS_VERSION, Values.text(storedVersion)))
-                .orElseGet(() ->
-                        Values.textOf(stored, PREVIOUS_VERSION).isPresent() ? outputs.with(PREVIOUS_VERSION, Values.text("")) : outputs);
+                .orElseGet(() -> Values.textOf(stored, PREVIOUS_VERSION).isPresent()
+                        ? outputs.with(PREVIOUS_VERSION, Values.text(""))
+                        : outputs);
     }
 
     /** Returns the outputs with the rollback reason of an earlier run cleared, if there is one. */
     public static Entries clearRollbackReason(Entries outputs, Entries priorOutputs) {
-        return Values.textOf(priorOutputs, ROLLBACK_REASON).isPresent() ? outputs.with(ROLLBACK_REASON, Values.text("")) : outputs;
+        return Values.textOf(priorOutputs, ROLLBACK_REASON).isPresent()
+                ? outputs.with(ROLLBACK_REASON, Values.text(""))
+                : outputs;
     }
 
     /** Returns the outputs. Those that only a running engine reports are absent if the engine does not respond. */

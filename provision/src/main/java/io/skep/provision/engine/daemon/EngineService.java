@@ -38,13 +38,15 @@ public final class EngineService {
      * Starts or restarts the engine and waits until it responds. Also enables it at boot, which only Debian's packages
      * do themselves, and resets systemd's start limit, which a bad configuration exhausts.
      */
-    public static final Command RESTART = Command.mutating("sh", "-c", RESTART_SCRIPT).withTimeout(TIMEOUT);
+    public static final Command RESTART =
+            Command.mutating("sh", "-c", RESTART_SCRIPT).withTimeout(TIMEOUT);
 
     /**
      * Like {@link #RESTART}, but also reopens the sockets at their configured addresses. It stops the service first,
      * because systemd does not open the socket of a running service.
      */
-    public static final Command REOPEN = Command.mutating("sh", "-c", """
+    public static final Command REOPEN =
+            Command.mutating("sh", "-c", """
             systemctl daemon-reload
             timeout 180 systemctl stop docker.service docker.socket || exit 1
             if ! systemctl start docker.socket; then
@@ -60,7 +62,8 @@ public final class EngineService {
     public static final Command STOP = Command.mutating("systemctl", "stop", "docker.socket", "docker.service");
 
     /** Prints the last lines of the engine's journal. */
-    public static final Command JOURNAL = Command.readOnly("journalctl", "-u", "docker", "-n", "60", "--no-pager", "-o", "cat");
+    public static final Command JOURNAL =
+            Command.readOnly("journalctl", "-u", "docker", "-n", "60", "--no-pager", "-o", "cat");
 
     private EngineService() {}
 

@@ -12,7 +12,12 @@ import java.util.Set;
  * @param changePending whether an earlier change of its settings was interrupted
  * @param daemon what the running engine reports, or empty if it does not respond
  */
-public record EngineStatus(boolean installed, String binaryVersion, boolean installIncomplete, boolean changePending, Optional<Running> daemon) {
+public record EngineStatus(
+        boolean installed,
+        String binaryVersion,
+        boolean installIncomplete,
+        boolean changePending,
+        Optional<Running> daemon) {
 
     /**
      * What a running engine reports about itself.
@@ -50,7 +55,8 @@ public record EngineStatus(boolean installed, String binaryVersion, boolean inst
      * the engine.
      */
     public boolean needsRestart() {
-        return daemon.filter(running -> !binaryVersion.isEmpty() && !running.version().equals(binaryVersion))
+        return daemon.filter(running ->
+                        !binaryVersion.isEmpty() && !running.version().equals(binaryVersion))
                 .isPresent();
     }
 }

@@ -25,7 +25,8 @@ public final class EngineStatusReader {
             + "\"root\":{{json .DockerRootDir}},\"containers\":{{json .Containers}},\"images\":{{json .Images}},"
             + "\"swarm\":{{json .Swarm.LocalNodeState}}}";
 
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             command -v dockerd > /dev/null || exit 0
             echo "installed $(dockerd --version)"
             [ ! -e %s ] || echo pending
@@ -47,7 +48,9 @@ public final class EngineStatusReader {
         CommandResult output = host.look(COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
-                    "cannot read the status of Docker Engine: " + output.stderr().strip(), false);
+                    "cannot read the status of Docker Engine: "
+                            + output.stderr().strip(),
+                    false);
         }
         return parse(output.stdout());
     }

@@ -35,7 +35,8 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
             List.of(EngineSpec.SANS, EngineSpec.KEY_TYPE, EngineSpec.VALID, EngineSpec.PEER);
 
     /** Reads the host's network for the spec's {@code tls} block. Returns empty if the spec does not enable TLS. */
-    public static Optional<EngineTls> of(Entries spec, ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    public static Optional<EngineTls> of(Entries spec, ReadOnlyConnection host)
+            throws RemoteException, InterruptedException {
         Optional<ListenAddress> listen = EngineSpec.listenAddress(spec);
         if (!(spec.get(EngineSpec.TLS) instanceof Entries tls) || listen.isEmpty()) {
             return Optional.empty();
@@ -69,7 +70,8 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
      */
     public Entries observe(ReadContext context, RefreshTarget target, TlsFiles files, boolean verifiesClients) {
         TreeMap<String, Value> observed = new TreeMap<>();
-        boolean listensThroughSystemd = network.listening() && files.machineDropIn().isEmpty();
+        boolean listensThroughSystemd =
+                network.listening() && files.machineDropIn().isEmpty();
         SocketDropIn.parse(files.socket()).filter(_ -> listensThroughSystemd).ifPresent(actual -> {
             Value value = actual.equals(listen) ? tls.get(EngineSpec.LISTEN) : Values.text(actual.hostAndPort());
             observed.put(EngineSpec.LISTEN, value);
@@ -91,7 +93,10 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
                 .status(context, files.certificate(), files.authorities());
         observed.put(
                 EngineSpec.CERTIFICATE,
-                Values.text(certificateStatus.equals(ServerCertificate.VALID) && !verifiesClients ? "not asked of clients" : certificateStatus));
+                Values.text(
+                        certificateStatus.equals(ServerCertificate.VALID) && !verifiesClients
+                                ? "not asked of clients"
+                                : certificateStatus));
         return new Entries(observed);
     }
 
@@ -100,12 +105,15 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
      *
      * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
      */
-    TlsFiles desiredFiles(ApplyContext context, Address engine, String name, TlsFiles current, boolean renewCertificate) {
+    TlsFiles desiredFiles(
+            ApplyContext context, Address engine, String name, TlsFiles current, boolean renewCertificate) {
         CertificateAuthority authority = ServerCertificate.authority(context);
         String socket = SocketDropIn.render(listen);
-        ServerCertificate server = new ServerCertificate(tls, subjectAltNames(context.outputs(engine.as("host")), name));
+        ServerCertificate server =
+                new ServerCertificate(tls, subjectAltNames(context.outputs(engine.as("host")), name));
         boolean keepCertificate = !renewCertificate
-                && server.status(authority, current.certificate(), context.now()).equals(ServerCertificate.VALID);
+                && server.status(authority, current.certificate(), context.now())
+                        .equals(ServerCertificate.VALID);
         if (keepCertificate) {
             return new TlsFiles(socket, "", authority.bundle(), current.certificate(), Optional.empty());
         }
@@ -117,18 +125,22 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
     /** Fails if the engine could not listen on the configured address on this host. */
     public void check(String host, HostFacts facts, boolean installed) {
         if (facts.usesInitScripts()) {
-            throw new UserError(host + ": tls requires systemd to open the engine's port, but " + facts.displayName() + " uses " + facts.init() + ". Remove the tls block. The engine remains reachable over SSH");
+            throw new UserError(host + ": tls requires systemd to open the engine's port, but " + facts.displayName()
+                    + " uses " + facts.init() + ". Remove the tls block. The engine remains reachable over SSH");
         }
         if (installed && !network.socketActivated()) {
-            throw new UserError(
-                    host + ": Docker Engine cannot listen on " + listen.hostAndPort() + " because its unit does not use systemd socket activation (-H fd:// is missing)." + " Restore the unit from Docker's packages, or remove the tls block");
+            throw new UserError(host + ": Docker Engine cannot listen on " + listen.hostAndPort()
+                    + " because its unit does not use systemd socket activation (-H fd:// is missing)."
+                    + " Restore the unit from Docker's packages, or remove the tls block");
         }
         boolean isLocalAddress = network.addresses().isEmpty()
                 || listen.isWildcard()
                 || SubjectAltNames.normalize(network.addresses()).contains(listen.address())
                 || listen.address().startsWith("127.");
         if (!isLocalAddress) {
-            throw new UserError(host + ": Docker Engine cannot listen on " + listen.address() + " because the host's addresses are " + String.join(", ", network.addresses()) + ". Set listen to one of these, or to 0.0.0.0 for all of them");
+            throw new UserError(host + ": Docker Engine cannot listen on " + listen.address()
+                    + " because the host's addresses are " + String.join(", ", network.addresses())
+                    + ". Set listen to one of these, or to 0.0.0.0 for all of them");
         }
     }
 }

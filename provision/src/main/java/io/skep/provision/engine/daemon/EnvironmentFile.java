@@ -55,7 +55,9 @@ public record EnvironmentFile(String path, String sourcedBy) {
     /** Returns a command that adds the source line if it is missing. */
     Command addSourceLine() {
         return Command.mutating(
-                "sh", "-c", "grep -qxF '%1$s' %2$s 2> /dev/null || echo '%1$s' >> %2$s".formatted(SOURCE_LINE, sourcedBy));
+                "sh",
+                "-c",
+                "grep -qxF '%1$s' %2$s 2> /dev/null || echo '%1$s' >> %2$s".formatted(SOURCE_LINE, sourcedBy));
     }
 
     /** Returns a command that removes the source line, and deletes the configuration file if that leaves it empty. */

@@ -27,7 +27,8 @@ public final class Hardening {
      * secret.
      */
     public static final String CANNOT_MERGE_ERROR =
-            "hardening and options must be known before apply. List the keys of options individually;" + " only the value of a key may be an output or a secret";
+            "hardening and options must be known before apply. List the keys of options individually;"
+                    + " only the value of a key may be an output or a secret";
 
     private static final String OPTIONS = "options";
 
@@ -44,7 +45,8 @@ public final class Hardening {
             return spec;
         }
         Entries options = Values.entriesOf(spec, OPTIONS);
-        return spec.with(ATTRIBUTE, Value.NOTHING).with(OPTIONS, compatibleSettings(options).overlaidWith(options));
+        return spec.with(ATTRIBUTE, Value.NOTHING)
+                .with(OPTIONS, compatibleSettings(options).overlaidWith(options));
     }
 
     /**

@@ -28,7 +28,8 @@ public record HostSetup(Map<String, List<String>> lines) {
      * Prints the setup. Unit files are read from disk, because skep reloads systemd before a restart. If there is no
      * unit yet, it reads the files that the packages will use.
      */
-    public static final Command COMMAND = Command.readOnly("sh", "-c", """
+    public static final Command COMMAND =
+            Command.readOnly("sh", "-c", """
             show() { for file; do [ ! -f "$file" ] || { echo "# $file"; cat "$file"; echo; }; done; }
             if [ -e %1$s ]; then
               :

@@ -25,7 +25,8 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
             Command.readOnly("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
 
     /** Lists the engine's images. Fails if the engine does not respond. */
-    public static PresentImages read(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
+    public static PresentImages read(ReadOnlyConnection host, EngineStatus status)
+            throws RemoteException, InterruptedException {
         CommandResult output = host.look(COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
@@ -33,7 +34,9 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
         }
         return parse(
                 output.stdout(),
-                status.daemon().filter(EngineStatus.Running::usesContainerdStore).isPresent());
+                status.daemon()
+                        .filter(EngineStatus.Running::usesContainerdStore)
+                        .isPresent());
     }
 
     public static PresentImages parse(String output, boolean usesContainerdStore) {

@@ -18,7 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Rootless {
 
-
     /** The marker file, which holds the user's name. */
     public static final String MARKER_FILE = "/etc/docker/skep-rootless";
 
@@ -70,10 +69,12 @@ public final class Rootless {
                 .ifPresent(name ->
                         problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));
         if (isRequested(spec) && !(spec.get(EngineSpec.TLS) instanceof Value.Nothing)) {
-            problems.add("rootless conflicts with the tls block, because a rootless engine is reached only over SSH." + " Remove one of them");
+            problems.add("rootless conflicts with the tls block, because a rootless engine is reached only over SSH."
+                    + " Remove one of them");
         }
         if (isRequested(spec) && !Values.itemsOf(spec, EngineSpec.USERS).isEmpty()) {
-            problems.add("rootless conflicts with users, because a rootless engine belongs to a single user." + " Remove one of them");
+            problems.add("rootless conflicts with users, because a rootless engine belongs to a single user."
+                    + " Remove one of them");
         }
         return problems;
     }

@@ -58,7 +58,8 @@ public final class RootlessService {
     /**
      * Restarts the engine. The user gets a copy of the environment drop-in, because only root can read the original.
      */
-    private static final Command RESTART = Command.mutating("sh", "-c", MARKER_USER_VARIABLES + """
+    private static final Command RESTART = Command.mutating(
+                    "sh", "-c", MARKER_USER_VARIABLES + """
             systemctl start "user@$uid.service" || exit 1
             cat %s 2> /dev/null | $own sh -c 'umask 077; mkdir -p "$1" && cat > "$1/skep.conf"' sh "$unit.d" || exit 1
             $own systemctl --user daemon-reload
@@ -92,8 +93,8 @@ public final class RootlessService {
      * Stops the user's engine and allows root's engine to start again. The user's images, volumes and lingering are
      * kept.
      */
-    public static final Command DISABLE =
-            Command.mutating("sh", "-c", """
+    public static final Command DISABLE = Command.mutating(
+                    "sh", "-c", """
             set -e
             [ -e %1$s ] || exit 0
             user=$(cat %1$s)
@@ -106,7 +107,8 @@ public final class RootlessService {
             rm -f /etc/tmpfiles.d/skep-docker.conf /run/docker.sock
             systemctl daemon-reload
             rm %1$s
-            """.formatted(Rootless.MARKER_FILE, USER_VARIABLES)).withTimeout(TIMEOUT);
+            """.formatted(Rootless.MARKER_FILE, USER_VARIABLES))
+            .withTimeout(TIMEOUT);
 
     private RootlessService() {}
 
@@ -130,7 +132,10 @@ public final class RootlessService {
      * written last.
      */
     public static Command enableCommand(String user) {
-        return Command.mutating("sh", "-c", """
+        return Command.mutating(
+                        "sh",
+                        "-c",
+                        """
                 set -e
                 user=$2
                 %1$s\
@@ -162,7 +167,10 @@ public final class RootlessService {
                 systemd-tmpfiles --create /etc/tmpfiles.d/skep-docker.conf
                 put %2$s.new "$user"
                 mv %2$s.new %2$s
-                """.formatted(USER_VARIABLES, Rootless.MARKER_FILE, EngineFiles.DAEMON_JSON), "sh", UNIT, user)
+                """.formatted(USER_VARIABLES, Rootless.MARKER_FILE, EngineFiles.DAEMON_JSON),
+                        "sh",
+                        UNIT,
+                        user)
                 .withTimeout(TIMEOUT);
     }
 

@@ -41,7 +41,9 @@ public final class ServiceDropIn {
      */
     public static Entries withDefaultNoProxy(Entries proxy) {
         boolean hasProxy = !(proxy.get("http") instanceof Value.Nothing && proxy.get("https") instanceof Value.Nothing);
-        return hasProxy && proxy.get(NO_PROXY) instanceof Value.Nothing ? proxy.with(NO_PROXY, DEFAULT_NO_PROXY) : proxy;
+        return hasProxy && proxy.get(NO_PROXY) instanceof Value.Nothing
+                ? proxy.with(NO_PROXY, DEFAULT_NO_PROXY)
+                : proxy;
     }
 
     /** Returns the environment variables of a fully resolved spec, including the proxy variables. */

@@ -19,7 +19,8 @@ import java.util.Optional;
  * @param certificate the engine's certificate in PEM format, or empty if there is none
  * @param key the private key in PEM format, present only with a newly issued certificate
  */
-public record TlsFiles(String socket, String machineDropIn, String authorities, String certificate, Optional<String> key) {
+public record TlsFiles(
+        String socket, String machineDropIn, String authorities, String certificate, Optional<String> key) {
 
     public static final String SOCKET = "/etc/systemd/system/docker.socket.d/skep.conf";
     static final String MACHINE_DROP_IN = "/etc/systemd/system/docker.service.d/10-machine.conf";

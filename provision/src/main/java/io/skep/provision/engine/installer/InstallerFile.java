@@ -43,7 +43,8 @@ public record InstallerFile(String location, boolean isUrl, String sha256) {
                   rm -f "$packed"
                   refuse %3$s" is not the file that is asked for: its SHA-256 is $found, not %4$s"
                 fi
-                """.formatted(remotePath, isUrl ? downloadScript(location) : "", Command.quoteAll(List.of(location)), sha256);
+                """.formatted(
+                        remotePath, isUrl ? downloadScript(location) : "", Command.quoteAll(List.of(location)), sha256);
     }
 
     /** Returns a script fragment that downloads a URL to the file {@code $packed} atomically. */

@@ -43,6 +43,7 @@ public final class PackageScript {
      * @param files shell glob patterns, such as {@code /etc/yum.repos.d/*.repo}
      */
     public static Command checkDns(String files) {
-        return Command.readOnly("sh", "-c", DNS_CHECK_SCRIPT.replace("FILES", files)).withTimeout(Duration.ofSeconds(40));
+        return Command.readOnly("sh", "-c", DNS_CHECK_SCRIPT.replace("FILES", files))
+                .withTimeout(Duration.ofSeconds(40));
     }
 }

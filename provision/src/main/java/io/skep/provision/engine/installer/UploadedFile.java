@@ -33,7 +33,8 @@ public record UploadedFile(String file, String sha256, String remotePath, Comman
             local.verify();
             String actualSha256 = FileDigest.of(local.path()).sha256();
             if (!actualSha256.equals(sha256)) {
-                throw new UserError(host.name() + ": checksum mismatch for " + file + ": its SHA-256 is " + actualSha256 + ", expected " + sha256);
+                throw new UserError(host.name() + ": checksum mismatch for " + file + ": its SHA-256 is " + actualSha256
+                        + ", expected " + sha256);
             }
             host.context().progress("copying " + local.name());
             host.connection().upload(local.path(), remotePath);
@@ -48,7 +49,8 @@ public record UploadedFile(String file, String sha256, String remotePath, Comman
      * Returns whether the host already has the complete file, left by an earlier run that was interrupted before using
      * it.
      */
-    public static boolean isUploaded(EngineHost host, String remotePath, String sha256) throws RemoteException, InterruptedException {
+    public static boolean isUploaded(EngineHost host, String remotePath, String sha256)
+            throws RemoteException, InterruptedException {
         Command checksumCommand = Command.readOnly("sha256sum", remotePath).withTimeout(CHECKSUM_TIMEOUT);
         return host.connection().look(checksumCommand).stdout().startsWith(sha256);
     }

@@ -136,7 +136,8 @@ record EngineCheck(
         Optional<ConfigureEngine> configure =
                 steps.stream().flatMap(step -> configuration(step).stream()).findFirst();
         EngineFiles after = configure.isPresent() ? desiredFiles(host, before, desired, configure.get()) : before;
-        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
+        SettingsChange change =
+                new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
             change.liveRestoreProblem().ifPresent(problems::add);
@@ -192,11 +193,16 @@ record EngineCheck(
         TlsFiles current = before.tls();
         return new EngineFiles(
                 DaemonSettings.merge(
-                        managesTls ? MachineUnit.preserveStorage(current.machineDropIn(), before.daemon()) : before.daemon(),
+                        managesTls
+                                ? MachineUnit.preserveStorage(current.machineDropIn(), before.daemon())
+                                : before.daemon(),
                         desired,
                         step.dropped()),
                 EnvironmentFile.of(host.connection()).render(desired),
-                managesTls ? new TlsFiles(current.socket(), "", current.authorities(), current.certificate(), current.key()) : current);
+                managesTls
+                        ? new TlsFiles(
+                                current.socket(), "", current.authorities(), current.certificate(), current.key())
+                        : current);
     }
 
     /**
@@ -251,7 +257,8 @@ record EngineCheck(
                             suggestion.isPresent(),
                             host,
                             "options contains \"" + key + "\", which is not a known key of daemon.json",
-                            suggestion.map(known -> "Change it to \"" + known + "\"")
+                            suggestion
+                                    .map(known -> "Change it to \"" + known + "\"")
                                     .orElse("The engine will not start unless its version supports this key"));
                 })
                 .toList();
@@ -296,14 +303,16 @@ record EngineCheck(
         return Values.textOf(desired, EngineSpec.VERSION).isPresent();
     }
 
-    private static void checkVersionAvailable(EngineHost host, Entries desired) throws RemoteException, InterruptedException {
+    private static void checkVersionAvailable(EngineHost host, Entries desired)
+            throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
         Optional<EngineInstaller> installer = EngineSources.find(facts, desired).filter(EngineInstaller::isRetryable);
         Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
         // The host's image may already include this version.
         if (installer.isPresent()
                 && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())
-                && !AvailableEngine.query(host, installer.get(), facts, version, false).isInstallable()) {
+                && !AvailableEngine.query(host, installer.get(), facts, version, false)
+                        .isInstallable()) {
             AvailableEngine.query(host, installer.get(), facts, version, true).check(host.name());
         }
     }

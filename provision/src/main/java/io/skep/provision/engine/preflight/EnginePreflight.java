@@ -62,14 +62,22 @@ public final class EnginePreflight {
                 checks.put(
                         engine.as("host"),
                         new EngineCheck(
-                                context, engine, resource.spec(), engineSteps, swarmMember, subject(engine, host), disruptive));
+                                context,
+                                engine,
+                                resource.spec(),
+                                engineSteps,
+                                swarmMember,
+                                subject(engine, host),
+                                disruptive));
             }
         });
     }
 
     private EngineCheck.Subject subject(Address engine, @Nullable Change host) {
         Observed observed = context.observed(engine.as("host"));
-        if (!(observed instanceof Observed.Present) || observed.isStopped() || context.observed(engine) instanceof Observed.Unreachable) {
+        if (!(observed instanceof Observed.Present)
+                || observed.isStopped()
+                || context.observed(engine) instanceof Observed.Unreachable) {
             return EngineCheck.Subject.NO_HOST;
         }
         if (host instanceof Change.Replace replace) {
@@ -129,7 +137,8 @@ public final class EnginePreflight {
         return Stream.concat(
                         noChange.liveRestoreProblem().filter(_ -> swarmMember).stream(),
                         status.installed()
-                                ? Stream.concat(noChange.flagConflicts().stream(), noChange.maskedUnitProblem().stream())
+                                ? Stream.concat(
+                                        noChange.flagConflicts().stream(), noChange.maskedUnitProblem().stream())
                                 : Stream.empty())
                 .toList();
     }

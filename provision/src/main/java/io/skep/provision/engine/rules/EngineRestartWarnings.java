@@ -65,7 +65,8 @@ public final class EngineRestartWarnings implements OrderRule {
                 (cause, hosts) -> warnings.add(
                         Diagnostic.warning(
                                         "Docker Engine will restart",
-                                        "The running engine on " + String.join(", ", hosts) + " will restart because of " + cause + ".")
+                                        "The running engine on " + String.join(", ", hosts)
+                                                + " will restart because of " + cause + ".")
                                 .withHint(
                                         "Unless live-restore is on, its containers stop, and only those with a restart policy start again.")));
         return warnings;

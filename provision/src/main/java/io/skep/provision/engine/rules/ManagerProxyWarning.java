@@ -49,10 +49,13 @@ public final class ManagerProxyWarning implements OrderRule {
         if (publicAddresses.isEmpty()) {
             return List.of();
         }
-        List<String> defaultNoProxy = Values.textsOf(Values.entriesOf(spec(context, proxiedEngine.get()), "proxy"), "no_proxy");
+        List<String> defaultNoProxy =
+                Values.textsOf(Values.entriesOf(spec(context, proxiedEngine.get()), "proxy"), "no_proxy");
         return List.of(Diagnostic.warning(
                         "Managers would be reached through the proxy",
-                        context.describe(proxiedEngine.get()) + " uses a proxy, and these manager addresses are not in a private network: " + String.join(", ", publicAddresses) + ".")
+                        context.describe(proxiedEngine.get())
+                                + " uses a proxy, and these manager addresses are not in a private network: "
+                                + String.join(", ", publicAddresses) + ".")
                 .withHint(Stream.concat(defaultNoProxy.stream(), publicAddresses.stream())
                         .collect(Collectors.joining("\", \"", "Set this in each proxy block: no_proxy = [\"", "\"]"))));
     }

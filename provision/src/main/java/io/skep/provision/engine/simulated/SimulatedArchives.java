@@ -18,11 +18,13 @@ import java.util.stream.Collectors;
 final class SimulatedArchives {
 
     private static final String ARCHIVE_DIRECTORY = "(" + BinaryArchive.VERSIONS_DIRECTORY + "/\\p{XDigit}+)";
-    private static final Pattern INSTALL_COMMAND = Pattern.compile("echo using Docker Engine (\\S+) in " + ARCHIVE_DIRECTORY);
+    private static final Pattern INSTALL_COMMAND =
+            Pattern.compile("echo using Docker Engine (\\S+) in " + ARCHIVE_DIRECTORY);
     private static final Pattern LIST_COMMAND = Pattern.compile("for folder in " + ARCHIVE_DIRECTORY);
     private static final Pattern UP_TO_DATE_CHECK = Pattern.compile("readlink .* = " + ARCHIVE_DIRECTORY);
 
-    private static final Pattern PACKAGE_DIRECTORY = Pattern.compile(OfflinePackages.PACKAGES_DIRECTORY + "/\\p{XDigit}{16}");
+    private static final Pattern PACKAGE_DIRECTORY =
+            Pattern.compile(OfflinePackages.PACKAGES_DIRECTORY + "/\\p{XDigit}{16}");
     private static final Pattern PACKAGE = Pattern.compile("docker\\.io=([^\\s']+)");
 
     private static final Pattern VERSION = Pattern.compile("VERSION=([^\\s']*)");
@@ -60,7 +62,8 @@ final class SimulatedArchives {
                             .orElse(SimulatedPackages.upstreamVersion(SimulatedPackages.AVAILABLE_VERSIONS.getFirst())),
                     EngineSource.SCRIPT.keyword());
         }
-        return SimulatedPackages.exitStatus(!line.contains(InstallScript.STATUS_FILE) || origin.equals(EngineSource.SCRIPT.keyword()));
+        return SimulatedPackages.exitStatus(
+                !line.contains(InstallScript.STATUS_FILE) || origin.equals(EngineSource.SCRIPT.keyword()));
     }
 
     private static Response respondToPackages(String line, String origin) {
@@ -76,7 +79,8 @@ final class SimulatedArchives {
         } else if (line.contains("readlink")) {
             return SimulatedPackages.exitStatus(origin.equals(packageDirectory));
         }
-        return SimulatedPackages.exitStatus(!line.startsWith("test -L ") || origin.startsWith(OfflinePackages.PACKAGES_DIRECTORY));
+        return SimulatedPackages.exitStatus(
+                !line.startsWith("test -L ") || origin.startsWith(OfflinePackages.PACKAGES_DIRECTORY));
     }
 
     private static Response respondToArchive(String line, String origin) {
@@ -92,6 +96,7 @@ final class SimulatedArchives {
         } else if (upToDateCheck.find()) {
             return SimulatedPackages.exitStatus(origin.equals(upToDateCheck.group(1)));
         }
-        return SimulatedPackages.exitStatus(!line.startsWith("test -L ") || origin.startsWith(BinaryArchive.VERSIONS_DIRECTORY));
+        return SimulatedPackages.exitStatus(
+                !line.startsWith("test -L ") || origin.startsWith(BinaryArchive.VERSIONS_DIRECTORY));
     }
 }

@@ -171,7 +171,8 @@ public final class SimulatedEngine {
         if (installedVersion.isEmpty()) {
             return "";
         }
-        StringBuilder output = new StringBuilder("installed Docker version " + installedVersion + ", build simulated\n");
+        StringBuilder output =
+                new StringBuilder("installed Docker version " + installedVersion + ", build simulated\n");
         backup.ifPresent(saved -> output.append("pending\n"));
         if (isRunning()) {
             ObjectNode daemon = daemonConfig().orElseGet(JsonValues::empty);
@@ -201,7 +202,8 @@ public final class SimulatedEngine {
     private Optional<CommandResult> handlePackageCommand(Command command) {
         return SimulatedPackages.forHost(facts).respond(command, origin).map(response -> {
             response.installedEngine().ifPresent(installed -> {
-                activeSocketConfig = installedVersion.isEmpty() ? files.getOrDefault(TlsFiles.SOCKET, "") : activeSocketConfig;
+                activeSocketConfig =
+                        installedVersion.isEmpty() ? files.getOrDefault(TlsFiles.SOCKET, "") : activeSocketConfig;
                 installedVersion = installed.version();
                 origin = installed.origin();
                 runningVersion = isRunning() ? runningVersion : daemonConfig().isPresent() ? installedVersion : "";
@@ -248,7 +250,8 @@ public final class SimulatedEngine {
         installedVersion = document.path("binary").asString("");
         runningVersion = document.path("running").asString("");
         activeSocketConfig = document.path("opened").asString("");
-        origin = document.path("origin").asString(installedVersion.isEmpty() ? "" : EngineSource.DISTRIBUTION.keyword());
+        origin =
+                document.path("origin").asString(installedVersion.isEmpty() ? "" : EngineSource.DISTRIBUTION.keyword());
         images.putAll(readStringMap(document, "images"));
         backup = document.has("kept") ? Optional.of(readStringMap(document, "kept")) : Optional.empty();
     }
@@ -258,7 +261,8 @@ public final class SimulatedEngine {
         TreeMap<String, String> result = new TreeMap<>();
         document.path(key)
                 .properties()
-                .forEach(property -> result.put(property.getKey(), property.getValue().asString("")));
+                .forEach(property ->
+                        result.put(property.getKey(), property.getValue().asString("")));
         return result;
     }
 }

@@ -60,14 +60,16 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
         Map<String, CommandHandler> commands = new HashMap<>();
         for (EngineSource source : EngineSource.values()) {
             Entries spec = Entries.NONE.with(EngineSource.ATTRIBUTE, Values.text(source.keyword()));
-            EngineSources.find(facts, spec).ifPresent(installer -> registerCommands(commands, installer, source, facts));
+            EngineSources.find(facts, spec)
+                    .ifPresent(installer -> registerCommands(commands, installer, source, facts));
         }
         return new SimulatedPackages(commands);
     }
 
     private static void registerCommands(
             Map<String, CommandHandler> commands, EngineInstaller installer, EngineSource source, HostFacts facts) {
-        String listing = source == EngineSource.DOCKER ? versionListing("docker-ce", "5:") : versionListing("docker.io", "");
+        String listing =
+                source == EngineSource.DOCKER ? versionListing("docker-ce", "5:") : versionListing("docker.io", "");
         commands.put(installer.listVersions().line(), _ -> success(listing));
         commands.put(installer.checkOrigin().line(), origin -> exitStatus(origin.equals(source.keyword())));
         for (Command noOp : List.of(
@@ -82,7 +84,8 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
         installer
                 .uninstall()
                 .ifPresent(removal -> commands.put(
-                        removal.line(), _ -> new Response(new CommandResult(0, "", ""), Optional.of(new Installed("", "")))));
+                        removal.line(),
+                        _ -> new Response(new CommandResult(0, "", ""), Optional.of(new Installed("", "")))));
         List<String> versions = installer.parseVersions(listing);
         versions.forEach(version ->
                 commands.put(installer.install(Optional.of(version), listing).line(), _ -> installed(version, source)));

@@ -4,14 +4,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Defines the attribute names of an engine's spec, with functions that read, merge and compare specs. Has no side
@@ -19,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class EngineSpec {
     public static final String ROOTLESS = "rootless";
-
 
     public static final String PROFILE = "profile";
     public static final String RUNNING = "running";
@@ -73,12 +67,10 @@ public final class EngineSpec {
         return Values.textOf(spec, ON_FAILURE).filter(ROLLBACK::equals).isPresent();
     }
 
-
     /** Returns the TLS listen address of a fully resolved spec, if it has one. */
     public static Optional<ListenAddress> listenAddress(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, TLS), LISTEN).flatMap(ListenAddress::parse);
     }
-
 
     /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */
     public static Entries removedSettings(Entries before, Entries after) {
@@ -114,7 +106,8 @@ public final class EngineSpec {
         if (override instanceof Nothing) {
             return profile;
         }
-        return override instanceof Entries overrides && profile instanceof Entries defaults ? defaults.overlaidWith(overrides) : override;
+        return override instanceof Entries overrides && profile instanceof Entries defaults
+                ? defaults.overlaidWith(overrides)
+                : override;
     }
-
 }

@@ -29,7 +29,10 @@ public final class JsonValues {
 
     /** Parses a JSON object into entries. Returns no entries if the text is not a JSON object. */
     public static Entries parseEntries(String text) {
-        return parseObject(text).map(JsonValues::fromJson).map(Entries.class::cast).orElse(Entries.NONE);
+        return parseObject(text)
+                .map(JsonValues::fromJson)
+                .map(Entries.class::cast)
+                .orElse(Entries.NONE);
     }
 
     /** Parses a JSON object. Returns empty if the text is not a JSON object. */
@@ -56,7 +59,9 @@ public final class JsonValues {
         return switch (value) {
             case Value.Text(String text) -> NODES.stringNode(text);
             case Value.Numeric number ->
-                number.whole().isPresent() ? integerNode(number.whole().getAsLong()) : NODES.numberNode(number.number());
+                number.whole().isPresent()
+                        ? integerNode(number.whole().getAsLong())
+                        : NODES.numberNode(number.number());
             case Value.Bool(boolean bool) -> NODES.booleanNode(bool);
             case Value.Nothing _ -> NODES.nullNode();
             case Items(List<Value> items) -> array(items);

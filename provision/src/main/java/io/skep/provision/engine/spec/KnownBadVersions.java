@@ -39,7 +39,8 @@ public record KnownBadVersions(String version, String date, String source, Strin
                 .flatMap(KnownBadVersions::find)
                 .map(bad -> Diagnostic.warning(
                         "Engine version has a known issue",
-                        block + ": Docker Engine " + bad.version + " has had a known issue since " + bad.date + ": " + bad.description + " (" + bad.source + ").",
+                        block + ": Docker Engine " + bad.version + " has had a known issue since " + bad.date + ": "
+                                + bad.description + " (" + bad.source + ").",
                         range));
     }
 
@@ -51,8 +52,7 @@ public record KnownBadVersions(String version, String date, String source, Strin
         String prefix = EngineVersion.commonPrefix(constraint);
         return all().stream()
                 .filter(bad -> prefix.equals(bad.version)
-                        || (prefix.startsWith(bad.version)
-                                && ".+-~".indexOf(prefix.charAt(bad.version.length())) >= 0))
+                        || (prefix.startsWith(bad.version) && ".+-~".indexOf(prefix.charAt(bad.version.length())) >= 0))
                 .findFirst();
     }
 

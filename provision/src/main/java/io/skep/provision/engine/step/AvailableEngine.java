@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param prepareResult the result of {@link EngineInstaller#prepare}
  * @param listing the output of {@link EngineInstaller#listVersions}, run afterwards
  */
-public record AvailableEngine(EngineInstaller installer, Optional<String> constraint, CommandResult prepareResult, String listing) {
+public record AvailableEngine(
+        EngineInstaller installer, Optional<String> constraint, CommandResult prepareResult, String listing) {
 
     /**
      * Prepares the host and lists the available versions.
@@ -26,9 +27,14 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> constr
      * @param forceUpdate whether to force an update of the package index, see {@link EngineInstaller#prepare}
      */
     public static AvailableEngine query(
-            EngineHost host, EngineInstaller installer, HostFacts facts, Optional<String> constraint, boolean forceUpdate)
+            EngineHost host,
+            EngineInstaller installer,
+            HostFacts facts,
+            Optional<String> constraint,
+            boolean forceUpdate)
             throws RemoteException, InterruptedException {
-        CommandResult prepareResult = InstallEngine.runDetached(host, forceUpdate ? "lists-anew" : "lists", installer.prepare(facts, forceUpdate));
+        CommandResult prepareResult = InstallEngine.runDetached(
+                host, forceUpdate ? "lists-anew" : "lists", installer.prepare(facts, forceUpdate));
         return new AvailableEngine(
                 installer,
                 constraint,
@@ -38,7 +44,9 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> constr
 
     /** Returns whether the preparation succeeded and a suitable version is available. */
     public boolean isInstallable() {
-        return prepareResult.isSuccess() && !versions().isEmpty() && (constraint.isEmpty() || matchingVersion().isPresent());
+        return prepareResult.isSuccess()
+                && !versions().isEmpty()
+                && (constraint.isEmpty() || matchingVersion().isPresent());
     }
 
     /** Returns the version that would be installed, or empty if none is available. */
@@ -69,8 +77,8 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> constr
     /** Fails if no suitable version can be installed. The error lists the available versions. */
     public void check(String host) {
         if (!prepareResult.isSuccess() && !installer.isRetryable()) {
-            throw new UserError(
-                    host + ": Docker Engine could not be installed: " + InstallEngine.summarizeErrors(prepareResult.stdout()));
+            throw new UserError(host + ": Docker Engine could not be installed: "
+                    + InstallEngine.summarizeErrors(prepareResult.stdout()));
         }
         String indexError = prepareResult.isSuccess()
                 ? ""
@@ -79,7 +87,8 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> constr
             throw new UserError(host + ": Docker Engine is not available from " + installer.source() + indexError);
         }
         if (constraint.isPresent() && matchingVersion().isEmpty()) {
-            throw new UserError(host + ": Docker Engine " + constraint.get() + " is not available from " + installer.source() + ". Available versions: " + String.join(", ", versions()) + indexError);
+            throw new UserError(host + ": Docker Engine " + constraint.get() + " is not available from "
+                    + installer.source() + ". Available versions: " + String.join(", ", versions()) + indexError);
         }
     }
 
@@ -88,7 +97,8 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> constr
     }
 
     private Optional<String> matchingVersion() {
-        return constraint.flatMap(required ->
-                versions().stream().filter(version -> installer.matches(required, version)).findFirst());
+        return constraint.flatMap(required -> versions().stream()
+                .filter(version -> installer.matches(required, version))
+                .findFirst());
     }
 }

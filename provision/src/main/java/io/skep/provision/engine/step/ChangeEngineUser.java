@@ -94,7 +94,8 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         return obstacles;
     }
 
-    private static List<String> readLines(EngineHost host, Command command) throws RemoteException, InterruptedException {
+    private static List<String> readLines(EngineHost host, Command command)
+            throws RemoteException, InterruptedException {
         return EngineFiles.requireSuccess(host.connection().look(command))
                 .stdout()
                 .lines()
@@ -103,7 +104,9 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     private static void failIfBlocked(EngineHost host, Optional<String> user, List<String> obstacles) {
         if (!obstacles.isEmpty()) {
-            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": " + String.join("; ", obstacles) + ". The engine was not changed. Fix the cause and run `skep apply` again");
+            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": "
+                    + String.join("; ", obstacles)
+                    + ". The engine was not changed. Fix the cause and run `skep apply` again");
         }
     }
 
@@ -121,8 +124,8 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         HostFacts facts = host.facts();
         Entries specWithSource = desired;
         if (status.installed() && EngineSource.of(desired).isEmpty()) {
-            EngineSource origin =
-                    EngineSources.detectOrigin(host.connection(), facts, desired).orElse(EngineSource.NONE);
+            EngineSource origin = EngineSources.detectOrigin(host.connection(), facts, desired)
+                    .orElse(EngineSource.NONE);
             specWithSource = desired.with(EngineSource.ATTRIBUTE, Values.text(origin.keyword()));
         }
         Optional<EngineInstaller> installer = EngineSources.find(facts, specWithSource);
@@ -130,11 +133,14 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         if (installer.isEmpty() || installation.isEmpty()) {
             return;
         }
-        CommandResult indexUpdate = InstallEngine.runDetached(host, "lists", installer.get().prepare(facts, true));
+        CommandResult indexUpdate =
+                InstallEngine.runDetached(host, "lists", installer.get().prepare(facts, true));
         CommandResult result = InstallEngine.runDetached(host, "rootless", installation.get());
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": the packages for rootless mode could not be installed: " + InstallEngine.summarizeErrors((indexUpdate.isSuccess() ? "" : indexUpdate.stdout()) + result.stdout()),
+                    host.name() + ": the packages for rootless mode could not be installed: "
+                            + InstallEngine.summarizeErrors(
+                                    (indexUpdate.isSuccess() ? "" : indexUpdate.stdout()) + result.stdout()),
                     false);
         }
     }

@@ -7,7 +7,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
-
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineHost;
 import java.time.Duration;
@@ -55,7 +54,8 @@ public record CheckContainerStart(Address address) implements Step {
         awaitEngine(host, event);
         Optional<String> failure = ContainerCheck.findFailure(host, List.of());
         if (failure.isPresent()) {
-            throw new UserError(host.name() + ": Docker Engine cannot start containers after " + event + ": " + failure.get() + ". Fix the host, then run `skep apply`");
+            throw new UserError(host.name() + ": Docker Engine cannot start containers after " + event + ": "
+                    + failure.get() + ". Fix the host, then run `skep apply`");
         }
     }
 
@@ -64,7 +64,8 @@ public record CheckContainerStart(Address address) implements Step {
         for (Optional<String> reason = unavailableReason(host); reason.isPresent(); reason = unavailableReason(host)) {
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        host.name() + " is still unavailable " + TIMEOUT.toMinutes() + " minutes after " + event + ": " + reason.get() + ". Check its console, then run `skep apply`",
+                        host.name() + " is still unavailable " + TIMEOUT.toMinutes() + " minutes after " + event + ": "
+                                + reason.get() + ". Check its console, then run `skep apply`",
                         false);
             }
         }

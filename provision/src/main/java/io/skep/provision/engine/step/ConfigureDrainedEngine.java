@@ -19,7 +19,11 @@ import java.util.List;
  * works again, this step succeeds and leaves the reason in its outputs. The node's steps then reactivate the node and
  * fail with that reason, so it does not stay drained.
  */
-public record ConfigureDrainedEngine(Address address, Entries spec, Entries dropped, @JsonProperty("renews") boolean renewCertificate) implements Step {
+public record ConfigureDrainedEngine(
+        Address address,
+        Entries spec,
+        Entries dropped,
+        @JsonProperty("renews") boolean renewCertificate) implements Step {
 
     public ConfigureEngine configuration() {
         return new ConfigureEngine(address, spec, dropped, renewCertificate);

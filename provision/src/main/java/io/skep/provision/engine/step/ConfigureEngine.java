@@ -25,7 +25,11 @@ import java.util.Optional;
  * @param dropped the settings of the previous spec that this spec no longer has
  * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
  */
-public record ConfigureEngine(Address address, Entries spec, Entries dropped, @JsonProperty("renews") boolean renewCertificate) implements Step {
+public record ConfigureEngine(
+        Address address,
+        Entries spec,
+        Entries dropped,
+        @JsonProperty("renews") boolean renewCertificate) implements Step {
 
     /** Creates a step that keeps the key and certificate as long as they are valid. */
     public ConfigureEngine(Address address, Entries spec, Entries dropped) {
@@ -48,7 +52,8 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, @J
         Entries desired = context.resolve(spec);
         EngineStatus status = host.readStatus();
         if (!status.installed()) {
-            throw new UserError(host.name() + ": Docker Engine is no longer installed. Run `skep plan` and `skep apply` again");
+            throw new UserError(
+                    host.name() + ": Docker Engine is no longer installed. Run `skep plan` and `skep apply` again");
         }
         EngineFiles before = host.readFiles();
         Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
@@ -57,11 +62,14 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, @J
         // After an interrupted change the key on the host may not match the certificate, so both are renewed.
         EngineFiles after = host.desiredFiles(before, desired, dropped, renewCertificate || status.changePending());
         boolean unchanged = after.equals(before) && !status.changePending();
-        if (unchanged && status.isOperational() && host.checkRunning(status, desired).isEmpty()) {
+        if (unchanged
+                && status.isOperational()
+                && host.checkRunning(status, desired).isEmpty()) {
             return host.outputs(desired);
         }
         checkNoDataLoss(host.name(), status, before, after);
-        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
+        SettingsChange change =
+                new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
         checkPreconditions(change);
         if (unchanged) {
             Optional<String> problem = host.restartAndVerify(desired, tls.isPresent());
@@ -113,7 +121,8 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, @J
      * Reloads the engine and returns false if it must be restarted instead. The plan showed no restart, so a failed
      * reload falls back to one only if the engine has no containers and is not in a swarm.
      */
-    private static boolean tryReload(EngineHost host, EngineStatus status) throws RemoteException, InterruptedException {
+    private static boolean tryReload(EngineHost host, EngineStatus status)
+            throws RemoteException, InterruptedException {
         if (host.connection().run(host.service().reload()).isSuccess()) {
             return true;
         }
@@ -122,8 +131,9 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, @J
         }
         String reason = host.readFailureLog();
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
-        throw new UserError(
-                host.name() + ": Docker Engine did not reload its settings: " + reason + ". The previous file was restored, and the engine was not restarted." + " Fix the cause or restart the engine, then run `skep apply`");
+        throw new UserError(host.name() + ": Docker Engine did not reload its settings: " + reason
+                + ". The previous file was restored, and the engine was not restarted."
+                + " Fix the cause or restart the engine, then run `skep apply`");
     }
 
     /**
@@ -136,8 +146,9 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, @J
             return host.rollBack(reason.strip(), true, status.changePending());
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
-        return new UserError(
-                host.name() + ": Docker Engine rejected the new settings: " + reason.strip() + ". The previous settings were restored, and the engine was not restarted." + " Correct the engine's settings and run `skep apply` again");
+        return new UserError(host.name() + ": Docker Engine rejected the new settings: " + reason.strip()
+                + ". The previous settings were restored, and the engine was not restarted."
+                + " Correct the engine's settings and run `skep apply` again");
     }
 
     /**
@@ -151,7 +162,10 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, @J
                     || (before.daemon().has("data-root") && !after.daemon().has("data-root"));
             boolean swarmMember = !running.swarmState().equals("inactive");
             if (storageChanges && (swarmMember || running.containers() > 0)) {
-                throw new UserError(host + ": the engine stores " + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " (" + running.storageDriver() + "). Changing data_root or storage_driver would lose that data. " + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
+                throw new UserError(host + ": the engine stores "
+                        + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " ("
+                        + running.storageDriver() + "). Changing data_root or storage_driver would lose that data. "
+                        + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
             }
         });
     }

@@ -31,17 +31,26 @@ record ImageStore(EngineHost host, EngineStatus status, Entries spec) {
         Optional<EngineStatus.Running> engineWithData = status.daemon()
                 .filter(running -> running.usesContainerdStore() && running.containers() + running.images() > 0)
                 .filter(running -> !EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, running.version()));
-        Optional<String> olderVersion = nextVersion.filter(version -> EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, version));
+        Optional<String> olderVersion =
+                nextVersion.filter(version -> EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, version));
         if (engineWithData.isEmpty() || olderVersion.isEmpty() || isStoreConfigured()) {
             return;
         }
         EngineStatus.Running running = engineWithData.get();
-        throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers() + " containers and " + running.images() + " images in containerd's image store, and " + olderVersion.get() + " would start without them. Set options = { features = { containerd-snapshotter = true } }" + " to keep using that store, or set the feature to false to use the classic store");
+        throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers()
+                + " containers and " + running.images() + " images in containerd's image store, and "
+                + olderVersion.get()
+                + " would start without them. Set options = { features = { containerd-snapshotter = true } }"
+                + " to keep using that store, or set the feature to false to use the classic store");
     }
 
     private boolean isStoreConfigured() throws RemoteException, InterruptedException {
         Entries features = Values.entriesOf(Values.entriesOf(spec, "options"), FEATURES);
         return Values.boolOf(features, SNAPSHOTTER_FEATURE).isPresent()
-                || host.readFiles().daemon().path(FEATURES).path(SNAPSHOTTER_FEATURE).asBoolean(false);
+                || host.readFiles()
+                        .daemon()
+                        .path(FEATURES)
+                        .path(SNAPSHOTTER_FEATURE)
+                        .asBoolean(false);
     }
 }

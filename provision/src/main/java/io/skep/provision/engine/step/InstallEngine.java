@@ -38,7 +38,12 @@ import java.util.Optional;
  * @param previousVersion the version to roll back to, even if the new packages are already installed, or empty if no engine ran
  *     before
  */
-public record InstallEngine(Address address, Entries spec, @JsonProperty("followedBy") String nodeAddress, @JsonProperty("former") String previousVersion) implements Step {
+public record InstallEngine(
+        Address address,
+        Entries spec,
+        @JsonProperty("followedBy") String nodeAddress,
+        @JsonProperty("former") String previousVersion)
+        implements Step {
 
     /** Creates a step with no swarm node after it and no version to roll back to. */
     public InstallEngine(Address address, Entries spec) {
@@ -77,11 +82,13 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
                 Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
                 tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, false));
                 EngineFiles currentFiles = host.readFiles();
-                Entries initialSpec =
-                        LogLimit.isOverriddenBy(HostSetup.read(host.connection()).flags(currentFiles))
-                                ? desired
-                                : LogLimit.withDefault(desired, currentFiles.daemon());
-                host.write(host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()), currentFiles);
+                Entries initialSpec = LogLimit.isOverriddenBy(
+                                HostSetup.read(host.connection()).flags(currentFiles))
+                        ? desired
+                        : LogLimit.withDefault(desired, currentFiles.daemon());
+                host.write(
+                        host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()),
+                        currentFiles);
             }
             try {
                 install(new ImageStore(host, before, desired), installer, facts, version);
@@ -98,7 +105,9 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
         }
         boolean canRollBack = !previousVersion.isEmpty() && EngineSpec.rollsBack(desired);
         // An existing engine that was not running may need the settings from the next step before it can start.
-        if (!before.installed() || canRollBack || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {
+        if (!before.installed()
+                || canRollBack
+                || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {
             // An engine installed by an earlier run may have dropped out of its swarm. Its node shows that it is a
             // member.
             boolean swarmMember = PreviousEngine.inSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
@@ -159,7 +168,8 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
      * Removes the settings that were written for a first installation that failed. An error during this cleanup is
      * added to the original failure as suppressed.
      */
-    private static void removeInitialSettings(EngineHost host, EngineStatus before, Exception failure) throws InterruptedException {
+    private static void removeInitialSettings(EngineHost host, EngineStatus before, Exception failure)
+            throws InterruptedException {
         try {
             if (!before.installed() && !host.readStatus().installed()) {
                 EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
@@ -170,7 +180,8 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
     }
 
     /** Returns whether the spec names a source and the installed engine is not the one that this source provides. */
-    private static boolean needsReplacement(EngineHost host, Entries desired) throws RemoteException, InterruptedException {
+    private static boolean needsReplacement(EngineHost host, Entries desired)
+            throws RemoteException, InterruptedException {
         Optional<EngineInstaller> installer =
                 EngineSource.of(desired).isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
         return installer.isPresent()
@@ -183,7 +194,8 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
      */
     private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, Entries desired)
             throws RemoteException, InterruptedException {
-        if (!before.installed() || host.connection().look(installer.checkOrigin()).isSuccess()) {
+        if (!before.installed()
+                || host.connection().look(installer.checkOrigin()).isSuccess()) {
             return;
         }
         Optional<EngineSource> origin = EngineSources.detectOrigin(host.connection(), host.facts(), desired);
@@ -192,11 +204,16 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
             host.context().progress("replacing the engine packages that came from another source");
             return;
         }
-        String messagePrefix = host.name() + ": the existing Docker Engine " + before.binaryVersion() + " was not installed from " + installer.source() + ", so skep cannot ";
+        String messagePrefix = host.name() + ": the existing Docker Engine " + before.binaryVersion()
+                + " was not installed from " + installer.source() + ", so skep cannot ";
         if (EngineSource.of(desired).isPresent()) {
             throw new UserError(messagePrefix + "replace it. Set source = \"none\" to keep it, or remove it manually");
         }
-        throw new UserError(messagePrefix + "change it to " + Values.textOf(desired, EngineSpec.VERSION).orElse("another version") + ". Set " + origin.map(source -> "source = \"" + source.keyword() + "\"").orElse("version = \"" + before.binaryVersion() + "\"") + ", or change the engine manually");
+        throw new UserError(messagePrefix + "change it to "
+                + Values.textOf(desired, EngineSpec.VERSION).orElse("another version") + ". Set "
+                + origin.map(source -> "source = \"" + source.keyword() + "\"")
+                        .orElse("version = \"" + before.binaryVersion() + "\"")
+                + ", or change the engine manually");
     }
 
     private static void install(ImageStore store, EngineInstaller installer, HostFacts facts, Optional<String> version)
@@ -222,7 +239,8 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
         CommandResult installed = runDetached(host, "install-anew", updated.installCommand());
         if (!installed.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": Docker Engine could not be installed: " + summarizeErrors(installed.stdout()), false);
+                    host.name() + ": Docker Engine could not be installed: " + summarizeErrors(installed.stdout()),
+                    false);
         }
     }
 
@@ -231,8 +249,9 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
             throws RemoteException, InterruptedException {
         EngineStatus status = host.readStatus();
         Entries expected = firstInstall ? desired : Entries.NONE;
-        Optional<String> problem =
-                status.isOperational() && !status.needsRestart() ? host.checkHealth(status, expected) : host.restartAndVerify(expected);
+        Optional<String> problem = status.isOperational() && !status.needsRestart()
+                ? host.checkHealth(status, expected)
+                : host.restartAndVerify(expected);
         if (problem.isPresent() && EngineSpec.listenAddress(expected).isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
             problem = host.restartAndVerify(expected, true);
@@ -244,15 +263,18 @@ public record InstallEngine(Address address, Entries spec, @JsonProperty("follow
         }
         String running =
                 host.readStatus().daemon().map(EngineStatus.Running::version).orElse("");
-        if (version.filter(constraint -> !EngineVersion.matches(constraint, running)).isPresent()) {
-            throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running + " is still running");
+        if (version.filter(constraint -> !EngineVersion.matches(constraint, running))
+                .isPresent()) {
+            throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running
+                    + " is still running");
         }
         if (firstInstall) {
             EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
         }
     }
 
-    static CommandResult runDetached(EngineHost host, String idSuffix, Command command) throws RemoteException, InterruptedException {
+    static CommandResult runDetached(EngineHost host, String idSuffix, Command command)
+            throws RemoteException, InterruptedException {
         String id = host.context().stepId() + "-" + idSuffix;
         return host.connection().runDetached(id, command, line -> {
             if (line.matches("(Unpacking|Setting up|Installing|installing|Get:|Err:|E:|[Ww]aiting|finishing|note).*")) {

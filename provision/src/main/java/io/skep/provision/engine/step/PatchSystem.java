@@ -23,7 +23,10 @@ import java.nio.charset.StandardCharsets;
  * @param newEngine whether the engine is new to the state. The plan then has no drain or manager ordering for it, so a host
  *     that is already in a swarm is left for the next plan.
  */
-public record PatchSystem(Address address, Entries spec, @JsonProperty("first") boolean newEngine) implements Step {
+public record PatchSystem(
+        Address address,
+        Entries spec,
+        @JsonProperty("first") boolean newEngine) implements Step {
 
     @Override
     public Address target() {
@@ -48,7 +51,8 @@ public record PatchSystem(Address address, Entries spec, @JsonProperty("first") 
                         .daemon()
                         .filter(engine -> engine.swarmState().equals("inactive"))
                         .isEmpty()) {
-            context.progress("warning: " + host.name() + " is already in a swarm, so the next apply will upgrade its packages in rolling order");
+            context.progress("warning: " + host.name()
+                    + " is already in a swarm, so the next apply will upgrade its packages in rolling order");
             return Entries.NONE;
         }
         upgrade(host);
@@ -69,12 +73,14 @@ public record PatchSystem(Address address, Entries spec, @JsonProperty("first") 
     private static void upgrade(EngineHost host) throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
         Command upgrade = SystemPatches.upgradeCommand(facts)
-                .orElseThrow(() -> new UserError(host.name() + ": the packages of " + facts.displayName() + " cannot be upgraded separately from the engine. Remove patch_level from the engine block"));
+                .orElseThrow(() -> new UserError(host.name() + ": the packages of " + facts.displayName()
+                        + " cannot be upgraded separately from the engine. Remove patch_level from the engine block"));
         CommandResult result = InstallEngine.runDetached(host, "patch", upgrade);
         HostFacts.invalidate(host.connection());
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": failed to upgrade the system packages: " + InstallEngine.summarizeErrors(result.stdout()),
+                    host.name() + ": failed to upgrade the system packages: "
+                            + InstallEngine.summarizeErrors(result.stdout()),
                     false);
         }
     }

@@ -68,20 +68,24 @@ public record PreloadImages(Address address, Entries spec) implements Step {
         }
         file.verify();
         String remotePath = REMOTE_DIRECTORY + "/" + contentId(archive) + ".tar";
-        Optional<String> checksum = file.bundleEntry().map(inside -> inside.part().sha256());
+        Optional<String> checksum =
+                file.bundleEntry().map(inside -> inside.part().sha256());
         if (checksum.isEmpty() || !UploadedFile.isUploaded(host, remotePath, checksum.get())) {
-            host.context().progress("copying " + file.name() + ", " + BundlePart.formatMegabytes(Files.size(file.path())));
+            host.context()
+                    .progress("copying " + file.name() + ", " + BundlePart.formatMegabytes(Files.size(file.path())));
             host.connection().upload(file.path(), remotePath);
         }
         host.context().progress("loading " + file.name());
-        CommandResult result =
-                host.connection().runDetached(host.context().stepId() + "-" + contentId(archive), loadCommand(remotePath), _ -> {});
+        CommandResult result = host.connection()
+                .runDetached(host.context().stepId() + "-" + contentId(archive), loadCommand(remotePath), _ -> {});
         if (!result.isSuccess()) {
-            throw new RemoteException(host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
+            throw new RemoteException(
+                    host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
         }
         if (!PresentImages.read(host.connection(), host.readStatus()).containsAll(archive)) {
             throw new RemoteException(
-                    host.name() + ": the engine loaded " + file.displayName() + ", but some of its images are still missing",
+                    host.name() + ": the engine loaded " + file.displayName()
+                            + ", but some of its images are still missing",
                     false);
         }
     }

@@ -46,7 +46,9 @@ record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
         String state = swarmState();
         while (!MEMBER_STATES.contains(state)) {
             if (!backoff.awaitNext()) {
-                throw new UserError(host.name() + ": the new Docker Engine did not rejoin its swarm; its swarm state is " + state + ". " + host.readFailureLog());
+                throw new UserError(
+                        host.name() + ": the new Docker Engine did not rejoin its swarm; its swarm state is " + state
+                                + ". " + host.readFailureLog());
             }
             state = swarmState();
         }
@@ -65,7 +67,8 @@ record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
      * @param reportedLater whether a later step reports the failure; if so, a successful rollback returns the reason in the
      *     outputs instead of throwing
      */
-    Entries rollBack(Entries spec, UserError failure, boolean reportedLater) throws RemoteException, InterruptedException {
+    Entries rollBack(Entries spec, UserError failure, boolean reportedLater)
+            throws RemoteException, InterruptedException {
         host.context().progress("rolling back to Docker Engine " + version);
         String errorPrefix = failure.getMessage() + ". The rollback to " + version + " failed: ";
         CommandResult result = InstallEngine.runDetached(host, "install-former", installCommand(spec, errorPrefix));
@@ -88,7 +91,8 @@ record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
         Entries previousSpec = spec.with(EngineSpec.VERSION, Values.text(version));
         List<EngineInstaller> installers = EngineSources.candidates(host.facts(), previousSpec);
         for (EngineInstaller installer : installers) {
-            String availableVersions = host.connection().look(installer.listVersions()).stdout();
+            String availableVersions =
+                    host.connection().look(installer.listVersions()).stdout();
             Optional<String> exactVersion = installer.rollbackVersions(availableVersions).stream()
                     .filter(offered -> installer.matches(version, offered))
                     .findFirst();
@@ -96,7 +100,7 @@ record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
                 return installer.install(exactVersion, availableVersions);
             }
         }
-        throw new UserError(
-                errorPrefix + "that version is no longer available from " + installers.getFirst().source());
+        throw new UserError(errorPrefix + "that version is no longer available from "
+                + installers.getFirst().source());
     }
 }

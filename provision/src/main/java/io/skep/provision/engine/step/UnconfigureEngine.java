@@ -60,8 +60,8 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
             }
             if (!after.equals(before)) {
                 host.restartAndVerify(Entries.NONE, after.tls().needsSocketReopen(before.tls()))
-                        .ifPresent(problem ->
-                                context.progress("warning: the engine is not running correctly without skep's settings: " + problem));
+                        .ifPresent(problem -> context.progress(
+                                "warning: the engine is not running correctly without skep's settings: " + problem));
             }
         }
         return Entries.NONE;

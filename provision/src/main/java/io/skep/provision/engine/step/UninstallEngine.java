@@ -38,8 +38,12 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
         if (installer.isEmpty()
                 || uninstallCommand.isEmpty()
                 || (host.readStatus().installed()
-                        && !host.connection().look(installer.get().checkOrigin()).isSuccess())) {
-            context.progress("warning: the engine on " + host.name() + " was not uninstalled, because it did not come from the packages or archive that its block names");
+                        && !host.connection()
+                                .look(installer.get().checkOrigin())
+                                .isSuccess())) {
+            context.progress(
+                    "warning: the engine on " + host.name()
+                            + " was not uninstalled, because it did not come from the packages or archive that its block names");
             return Entries.NONE;
         }
         host.connection().run(host.service().stop());
@@ -49,10 +53,14 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
         HostFacts.invalidate(host.connection());
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": Docker Engine could not be uninstalled: " + InstallEngine.summarizeErrors(result.stdout()),
+                    host.name() + ": Docker Engine could not be uninstalled: "
+                            + InstallEngine.summarizeErrors(result.stdout()),
                     false);
         }
-        context.progress("note: images and volumes remain in " + Values.textOf(spec, "data_root").or(() -> user.map(name -> "~" + name + "/.local/share/docker")).orElse("/var/lib/docker"));
+        context.progress("note: images and volumes remain in "
+                + Values.textOf(spec, "data_root")
+                        .or(() -> user.map(name -> "~" + name + "/.local/share/docker"))
+                        .orElse("/var/lib/docker"));
         return Entries.NONE;
     }
 }

@@ -82,7 +82,8 @@ record AgentClient(Path socket) {
             DataInputStream in = new DataInputStream(Channels.newInputStream(channel));
             int length = in.readInt();
             if (length < 1 || length > MAX_RESPONSE_BYTES) {
-                throw new IOException("the SSH agent at " + socket + " sent a response with an invalid length of " + length + " bytes");
+                throw new IOException("the SSH agent at " + socket + " sent a response with an invalid length of "
+                        + length + " bytes");
             }
             ByteBuffer response = ByteBuffer.wrap(in.readNBytes(length));
             if (response.remaining() != length || response.get() != expectedType) {

@@ -58,10 +58,12 @@ public final class Authentication {
         }
         for (int tried = 0; disconnectReason.isEmpty(); tried++) {
             Optional<Offer> next = remaining.stream()
-                    .filter(offer -> allowedMethods.contains(offer.method().get().getName()))
+                    .filter(offer ->
+                            allowedMethods.contains(offer.method().get().getName()))
                     .findFirst();
             if (next.isEmpty()) {
-                remaining.forEach(offer -> skippedMethods.add(offer.method().get().getName()));
+                remaining.forEach(
+                        offer -> skippedMethods.add(offer.method().get().getName()));
                 return false;
             }
             AuthMethod method = next.get().method().get();
@@ -93,7 +95,8 @@ public final class Authentication {
         if (!banner.isBlank()) {
             details.add("server banner: " + banner.strip());
         }
-        return new LoginRejectedException("cannot log in to " + target + ": " + String.join("; ", details), connections);
+        return new LoginRejectedException(
+                "cannot log in to " + target + ": " + String.join("; ", details), connections);
     }
 
     private boolean tryMethod(SSHClient client, AuthMethod method) throws IOException {
@@ -143,10 +146,12 @@ public final class Authentication {
         String methods = String.join(", ", allowedMethods);
         String tried = String.join(" or ", offered);
         if (maxAuthTriesExceeded && !passwordOffered && !remaining.isEmpty()) {
-            return "the server disconnected after too many rejected keys (MaxAuthTries), before all keys were tried for " + user + "; check user in the driver block, and set key to the correct key or its .pub file";
+            return "the server disconnected after too many rejected keys (MaxAuthTries), before all keys were tried for "
+                    + user + "; check user in the driver block, and set key to the correct key or its .pub file";
         }
         if (disconnectReason.isPresent() && !maxAuthTriesExceeded) {
-            return "the server aborted the login of " + user + " (" + disconnectReason.get() + "); the account may be expired or denied by PAM; check the sshd log on the host";
+            return "the server aborted the login of " + user + " (" + disconnectReason.get()
+                    + "); the account may be expired or denied by PAM; check the sshd log on the host";
         }
         if (partialSuccess && !allowedMethods.contains(PUBLIC_KEY_METHOD) && !passwordOffered) {
             return "the server accepts the key of " + user + " but also requires " + methods

@@ -57,7 +57,8 @@ final class CertifiedKey {
             throw new IOException("its second field is not valid base64", e);
         }
         // The RSA key type is named after its legacy SHA-1 signature, so it maps to the SHA-512 variant.
-        String algorithm = readType(blob).replaceFirst("^ssh-rsa", "rsa-sha2-512").replace(CERTIFICATE_SUFFIX, "");
+        String algorithm =
+                readType(blob).replaceFirst("^ssh-rsa", "rsa-sha2-512").replace(CERTIFICATE_SUFFIX, "");
         if (SIGNATURES.stream().noneMatch(factory -> factory.getName().equals(algorithm))) {
             throw new IOException("certificate type " + fields[0] + " is not supported");
         }

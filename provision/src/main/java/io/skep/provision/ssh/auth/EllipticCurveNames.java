@@ -46,7 +46,8 @@ final class EllipticCurveNames extends Provider {
         public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
             Provider sunEc = Security.getProvider("SunEC");
             if (sunEc == null) {
-                throw new NoSuchAlgorithmException("this Java runtime does not support elliptic curves (provider SunEC is missing)");
+                throw new NoSuchAlgorithmException(
+                        "this Java runtime does not support elliptic curves (provider SunEC is missing)");
             }
             return sunEc.getService(getType(), "EC").newInstance(parameter);
         }

@@ -24,7 +24,8 @@ record HostCertificate(Certificate<?> certificate) {
         } else if (certificate.getValidPrincipals().isEmpty()) {
             return Optional.of("it lists no host names");
         } else if (!certificate.getCritOptions().isEmpty()) {
-            return Optional.of("it has unsupported critical options: " + String.join(", ", certificate.getCritOptions().keySet()));
+            return Optional.of("it has unsupported critical options: "
+                    + String.join(", ", certificate.getCritOptions().keySet()));
         }
         return isSignedWithSha1() ? Optional.of("it is signed with SHA-1") : Optional.empty();
     }

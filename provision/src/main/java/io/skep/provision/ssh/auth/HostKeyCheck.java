@@ -80,8 +80,9 @@ public final class HostKeyCheck implements HostKeyVerifier {
 
     @Override
     public boolean verify(String hostname, int port, PublicKey key) {
-        Optional<HostCertificate> certificate =
-                key instanceof Certificate<?> presented ? Optional.of(new HostCertificate(presented)) : Optional.empty();
+        Optional<HostCertificate> certificate = key instanceof Certificate<?> presented
+                ? Optional.of(new HostCertificate(presented))
+                : Optional.empty();
         PublicKey hostKey = key instanceof Certificate<?> presented ? presented.getKey() : key;
         String offered =
                 Fingerprint.of(new Buffer.PlainBuffer().putPublicKey(hostKey).getCompactData());
@@ -93,18 +94,26 @@ public final class HostKeyCheck implements HostKeyVerifier {
             return true;
         }
         String type = KeyType.fromKey(hostKey).toString();
-        rejectionMessage = certificate.isPresent() && !revoked && knownKeys.stream().anyMatch(entry -> entry.mark == Marker.AUTHORITY)
+        rejectionMessage = certificate.isPresent()
+                        && !revoked
+                        && knownKeys.stream().anyMatch(entry -> entry.mark == Marker.AUTHORITY)
                 ? Optional.of(describeRejection(certificate.get()))
                 : Optional.of(describeRejection(type, offered, revoked));
         return false;
     }
 
     private boolean isListed(Marker mark, String fingerprint) {
-        return knownKeys.stream().anyMatch(entry -> entry.mark == mark && Fingerprint.matches(entry.fingerprint, fingerprint));
+        return knownKeys.stream()
+                .anyMatch(entry -> entry.mark == mark && Fingerprint.matches(entry.fingerprint, fingerprint));
     }
 
     private String describeRejection(HostCertificate certificate) {
-        return "the host certificate of " + host + " (" + endpoint.address() + ":" + endpoint.port() + ") was rejected: " + certificate.findProblem().orElseGet(() -> "it is signed by " + certificate.caFingerprint() + ", which is not a CA listed in " + locations());
+        return "the host certificate of " + host + " (" + endpoint.address() + ":" + endpoint.port()
+                + ") was rejected: "
+                + certificate
+                        .findProblem()
+                        .orElseGet(() -> "it is signed by " + certificate.caFingerprint()
+                                + ", which is not a CA listed in " + locations());
     }
 
     private String describeRejection(String type, String offered, boolean revoked) {
@@ -114,9 +123,15 @@ public final class HostKeyCheck implements HostKeyVerifier {
             return "the host key of " + target + " is marked as revoked in " + locations() + ": " + offeredKey;
         }
         if (knownKeys.isEmpty()) {
-            return "the host key of " + target + " is not known: " + trustSource() + " has no entry for it. The host offered " + offeredKey + ". Compare this with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host." + " If they match, " + remedy(offered);
+            return "the host key of " + target + " is not known: " + trustSource()
+                    + " has no entry for it. The host offered " + offeredKey
+                    + ". Compare this with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host."
+                    + " If they match, " + remedy(offered);
         }
-        return "the host key of " + target + " has changed: expected " + expectedFingerprints() + " from " + locations() + ", but the host offered " + offeredKey + ". Either the host was reinstalled or the connection is being intercepted. Nothing was sent to it." + " If the change is expected, " + remedy(offered);
+        return "the host key of " + target + " has changed: expected " + expectedFingerprints() + " from " + locations()
+                + ", but the host offered " + offeredKey
+                + ". Either the host was reinstalled or the connection is being intercepted. Nothing was sent to it."
+                + " If the change is expected, " + remedy(offered);
     }
 
     private String expectedFingerprints() {
@@ -125,7 +140,8 @@ public final class HostKeyCheck implements HostKeyVerifier {
     }
 
     private String locations() {
-        return String.join(", ", knownKeys.stream().map(KnownKey::location).distinct().toList());
+        return String.join(
+                ", ", knownKeys.stream().map(KnownKey::location).distinct().toList());
     }
 
     private String trustSource() {

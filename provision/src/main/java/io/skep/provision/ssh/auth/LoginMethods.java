@@ -67,7 +67,8 @@ public final class LoginMethods {
     }
 
     /** Reads the keys. Fails if there is nothing to offer. */
-    public static LoginMethods of(String host, Endpoint endpoint, UserKeys userKeys, SSHClient client) throws RemoteException {
+    public static LoginMethods of(String host, Endpoint endpoint, UserKeys userKeys, SSHClient client)
+            throws RemoteException {
         LoginMethods login = new LoginMethods(host, endpoint, userKeys, client);
         login.collect();
         return login;
@@ -83,7 +84,8 @@ public final class LoginMethods {
     }
 
     private void collect() throws RemoteException {
-        List<KeyFile> configuredKeys = credentials.keys().stream().map(KeyFile::new).toList();
+        List<KeyFile> configuredKeys =
+                credentials.keys().stream().map(KeyFile::new).toList();
         for (KeyFile file : configuredKeys) {
             addFile(file);
         }
@@ -172,7 +174,8 @@ public final class LoginMethods {
             try {
                 addCertificate(file, configuredCertificate.get(), pair.getPrivate());
             } catch (IOException e) {
-                throw failure("the certificate " + configuredCertificate.get() + " cannot be used: " + (Files.exists(configuredCertificate.get()) ? e.getMessage() : "the file does not exist"));
+                throw failure("the certificate " + configuredCertificate.get() + " cannot be used: "
+                        + (Files.exists(configuredCertificate.get()) ? e.getMessage() : "the file does not exist"));
             }
         }
         Path siblingCertificate = Path.of(file.path() + "-cert.pub");
@@ -212,7 +215,8 @@ public final class LoginMethods {
                     : client.loadKeys(location);
             PrivateKey privateKey = key.getPrivate();
             PublicKey publicKey = key.getPublic();
-            return Optional.of(new KeyPairWrapper(publicKey instanceof Certificate<?> certificate ? certificate.getKey() : publicKey, privateKey));
+            return Optional.of(new KeyPairWrapper(
+                    publicKey instanceof Certificate<?> certificate ? certificate.getKey() : publicKey, privateKey));
         } catch (IOException | RuntimeException e) {
             // The exception may quote key material, so describeUnusableKey reports the failure instead.
             return Optional.empty();
@@ -232,7 +236,11 @@ public final class LoginMethods {
         if (file.isOnToken()) {
             return "the key " + path + " is on a security key, and " + agentStatus + "; run: ssh-add " + path;
         }
-        return "the key file " + path + (credentials.passphrase().isPresent() ? " cannot be read with the configured passphrase" : " cannot be read; if it has a passphrase, run `ssh-add " + path + "` (" + agentStatus + "), or set passphrase = var.NAME in the driver block");
+        return "the key file " + path
+                + (credentials.passphrase().isPresent()
+                        ? " cannot be read with the configured passphrase"
+                        : " cannot be read; if it has a passphrase, run `ssh-add " + path + "` (" + agentStatus
+                                + "), or set passphrase = var.NAME in the driver block");
     }
 
     /** Queries the agent once, and only if it is needed. */
@@ -253,7 +261,9 @@ public final class LoginMethods {
         try {
             List<AgentClient.Identity> identities = agent.identities();
             agentProblem = identities.isEmpty() ? "the SSH agent has no keys" : "";
-            return identities.stream().map(identity -> new AgentKey(agent, identity)).toList();
+            return identities.stream()
+                    .map(identity -> new AgentKey(agent, identity))
+                    .toList();
         } catch (IOException e) {
             agentProblem = "the SSH agent at " + socket.get() + " does not respond: " + e.getMessage();
             return List.of();

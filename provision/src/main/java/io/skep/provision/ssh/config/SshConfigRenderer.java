@@ -98,7 +98,8 @@ public record SshConfigRenderer(
 
     private static void appendHostKey(StringBuilder text, Endpoint endpoint) {
         if (endpoint.trust() instanceof HostTrust.PublicKey(String line)) {
-            text.append(SshSyntax.requireSingleLine(knownHostsName(endpoint) + ' ' + line.strip().replace('\t', ' ')))
+            text.append(SshSyntax.requireSingleLine(
+                            knownHostsName(endpoint) + ' ' + line.strip().replace('\t', ' ')))
                     .append('\n');
         }
         if (endpoint.via().orElse(null) instanceof Jump.Machine(String _, Endpoint jumpEndpoint)) {

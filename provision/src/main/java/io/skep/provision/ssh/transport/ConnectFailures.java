@@ -21,12 +21,15 @@ final class ConnectFailures {
 
     private static String describe(IOException failure) {
         return switch (failure) {
-            case NoRouteToHostException _ -> "no route to host; check that the address is correct and the machine is running";
+            case NoRouteToHostException _ ->
+                "no route to host; check that the address is correct and the machine is running";
             case ConnectException refused
             when messageOf(refused).contains("refused") ->
                 "connection refused; check that the host is running and its SSH server listens on this port";
-            case SocketTimeoutException _ -> "connection timed out; check that the address is correct and the firewall allows SSH";
-            case UnknownHostException _ -> "the host name does not resolve; set address to an IP address in the driver block";
+            case SocketTimeoutException _ ->
+                "connection timed out; check that the address is correct and the firewall allows SSH";
+            case UnknownHostException _ ->
+                "the host name does not resolve; set address to an IP address in the driver block";
             case SSHException negotiation
             when messageOf(negotiation).contains("settlement") ->
                 "its SSH server has no algorithm in common with skep: " + messageOf(negotiation);

@@ -75,9 +75,11 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
     private RemoteException channelFailure(Jump.Machine jump, OpenFailException e) {
         String reason = switch (e.getReason()) {
             case ADMINISTRATIVELY_PROHIBITED ->
-                jump.name() + " does not allow TCP forwarding; set AllowTcpForwarding yes in" + " its /etc/ssh/sshd_config";
+                jump.name() + " does not allow TCP forwarding; set AllowTcpForwarding yes in"
+                        + " its /etc/ssh/sshd_config";
             case CONNECT_FAILED ->
-                jump.name() + " cannot connect to it: " + e.getMessage() + "; check that the host is running and its address is reachable from " + jump.name();
+                jump.name() + " cannot connect to it: " + e.getMessage()
+                        + "; check that the host is running and its address is reachable from " + jump.name();
             case UNKNOWN_CHANNEL_TYPE, RESOURCE_SHORTAGE, UNKNOWN ->
                 jump.name() + " cannot open a channel to it: " + e.getMessage();
         };

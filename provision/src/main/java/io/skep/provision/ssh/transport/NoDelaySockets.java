@@ -37,6 +37,7 @@ final class NoDelaySockets extends SocketFactory {
     }
 
     private static UnsupportedOperationException unsupported() {
-        return new UnsupportedOperationException("only unconnected sockets are supported, because SSHJ connects them itself");
+        return new UnsupportedOperationException(
+                "only unconnected sockets are supported, because SSHJ connects them itself");
     }
 }

@@ -147,7 +147,8 @@ public final class SshConnector {
             try {
                 return connectWithEachKeyType();
             } catch (LoginRejectedException rejection) {
-                if (rejection.connections() == 0 || !authentication.orElseThrow().shouldContinue()) {
+                if (rejection.connections() == 0
+                        || !authentication.orElseThrow().shouldContinue()) {
                     throw rejection;
                 }
             }
@@ -155,7 +156,8 @@ public final class SshConnector {
     }
 
     private SshLink connectWithEachKeyType() throws RemoteException, InterruptedException {
-        List<List<String>> types = endpoint.trust() instanceof HostTrust.Fingerprint ? ALGORITHMS_BY_KEY_TYPE : List.of(List.of());
+        List<List<String>> types =
+                endpoint.trust() instanceof HostTrust.Fingerprint ? ALGORITHMS_BY_KEY_TYPE : List.of(List.of());
         Optional<RemoteException> firstFailure = Optional.empty();
         for (List<String> algorithms : types) {
             HostKeyCheck check = new HostKeyCheck(host, endpoint, algorithms);

@@ -49,7 +49,8 @@ public final class SshSessions {
                 // The server allows fewer sessions than assumed, so wait for one to end.
                 if (++refusals > MAX_SESSION_RETRIES) {
                     throw new RemoteException(
-                            host + " refuses to open another SSH session (" + e.getMessage() + "). Increase MaxSessions in /etc/ssh/sshd_config on the host",
+                            host + " refuses to open another SSH session (" + e.getMessage()
+                                    + "). Increase MaxSessions in /etc/ssh/sshd_config on the host",
                             true,
                             e);
                 }

@@ -48,12 +48,16 @@ public final class DockerContexts {
      */
     public void create(String name, TlsEngine engine) {
         if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.+-]+")) {
-            throw new UserError("Invalid context name \"" + name + "\". Use at least two characters, starting with a letter or digit." + " Allowed are letters, digits, \"_\", \".\", \"+\" and \"-\".");
+            throw new UserError("Invalid context name \"" + name
+                    + "\". Use at least two characters, starting with a letter or digit."
+                    + " Allowed are letters, digits, \"_\", \".\", \"+\" and \"-\".");
         }
         List<ManagedContext> contexts = new ArrayList<>(readIndex());
         boolean isManaged = contexts.removeIf(managed -> managed.name().equals(name));
-        if (!isManaged && PrivateFiles.read(metaDirectory(name).resolve(META_FILE)).isPresent()) {
-            throw new UserError("Docker context \"" + name + "\" already exists and was not created by skep." + " Choose another name with -name, or run `docker context rm " + name + "`.");
+        if (!isManaged
+                && PrivateFiles.read(metaDirectory(name).resolve(META_FILE)).isPresent()) {
+            throw new UserError("Docker context \"" + name + "\" already exists and was not created by skep."
+                    + " Choose another name with -name, or run `docker context rm " + name + "`.");
         }
         contexts.add(new ManagedContext(name, engine.name(), engine.client()));
         // List the context before creating it, so that a crash in between cannot leave an untracked context behind.
@@ -65,7 +69,8 @@ public final class DockerContexts {
     public void remove(String name) {
         List<ManagedContext> contexts = new ArrayList<>(readIndex());
         if (!contexts.removeIf(managed -> managed.name().equals(name))) {
-            throw new UserError("Docker context \"" + name + "\" was not created by skep in this workspace." + (contexts.isEmpty() ? "" : " Contexts created by skep: " + String.join(", ", names()) + "."));
+            throw new UserError("Docker context \"" + name + "\" was not created by skep in this workspace."
+                    + (contexts.isEmpty() ? "" : " Contexts created by skep: " + String.join(", ", names()) + "."));
         }
         deleteContext(name);
         writeIndex(contexts);
@@ -85,7 +90,9 @@ public final class DockerContexts {
         List<ManagedContext> remaining = new ArrayList<>();
         for (ManagedContext managed : contexts) {
             try {
-                writeContext(managed.name(), engines.find(state, Optional.of(managed.host()), Optional.of(managed.client())));
+                writeContext(
+                        managed.name(),
+                        engines.find(state, Optional.of(managed.host()), Optional.of(managed.client())));
                 remaining.add(managed);
             } catch (UserError e) {
                 deleteContext(managed.name());
@@ -98,7 +105,8 @@ public final class DockerContexts {
         for (String file : TLS_FILES) {
             PrivateFiles.write(
                     tlsDirectory(name).resolve(file),
-                    PrivateFiles.read(engine.certificateDirectory().resolve(file)).orElse(""));
+                    PrivateFiles.read(engine.certificateDirectory().resolve(file))
+                            .orElse(""));
         }
         PrivateFiles.write(
                 metaDirectory(name).resolve(META_FILE),
@@ -133,7 +141,12 @@ public final class DockerContexts {
             PrivateFiles.remove(dataDirectory, String.valueOf(indexFile.getFileName()));
         } else {
             PrivateFiles.write(
-                    indexFile, String.join("\n", contexts.stream().map(ManagedContext::toLine).toList()) + "\n");
+                    indexFile,
+                    String.join(
+                                    "\n",
+                                    contexts.stream()
+                                            .map(ManagedContext::toLine)
+                                            .toList()) + "\n");
         }
     }
 

@@ -38,12 +38,17 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     public TlsEngine find(State state, Optional<String> host, Optional<String> client) {
         SortedMap<String, String> endpoints = endpointsByHost(state);
         if (endpoints.isEmpty()) {
-            throw new UserError("No engine in this topology has TLS enabled." + " Add `tls { listen = \"0.0.0.0:2376\" }` to an engine block, then run `skep apply`.");
+            throw new UserError("No engine in this topology has TLS enabled."
+                    + " Add `tls { listen = \"0.0.0.0:2376\" }` to an engine block, then run `skep apply`.");
         }
-        String name = host.map(requested -> resolveHostName(state, requested)).orElseGet(() -> requireSingleHost(endpoints));
+        String name =
+                host.map(requested -> resolveHostName(state, requested)).orElseGet(() -> requireSingleHost(endpoints));
         String endpoint = endpoints.get(name);
         if (endpoint == null) {
-            throw new UserError("No host named \"" + name + "\" has an engine with TLS enabled." + NameSuggester.closest(name, endpoints.keySet()).map(suggestion -> " Did you mean \"" + suggestion + "\"?").orElse(" Hosts with TLS enabled: " + String.join(", ", endpoints.keySet()) + "."));
+            throw new UserError("No host named \"" + name + "\" has an engine with TLS enabled."
+                    + NameSuggester.closest(name, endpoints.keySet())
+                            .map(suggestion -> " Did you mean \"" + suggestion + "\"?")
+                            .orElse(" Hosts with TLS enabled: " + String.join(", ", endpoints.keySet()) + "."));
         }
         String clientName = resolveClient(state, client);
         Path files = certificateDirectory(clientName);
@@ -60,7 +65,8 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
         for (ResourceState engine : state.resources().values()) {
             if (engine.address().kind().equals(EngineType.KIND)) {
                 Address host = engine.address().as("host");
-                Entries outputs = state.resource(host).map(ResourceState::outputs).orElse(Entries.NONE);
+                Entries outputs =
+                        state.resource(host).map(ResourceState::outputs).orElse(Entries.NONE);
                 EngineEndpoint.of(engine.spec(), outputs)
                         .ifPresent(endpoint -> endpoints.put(hostName(host, outputs), endpoint));
             }
@@ -70,7 +76,8 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
 
     private static String requireSingleHost(Map<String, String> endpoints) {
         if (endpoints.size() > 1) {
-            throw new UserError("More than one engine has TLS enabled. Specify one of these hosts: " + String.join(", ", endpoints.keySet()) + ".");
+            throw new UserError("More than one engine has TLS enabled. Specify one of these hosts: "
+                    + String.join(", ", endpoints.keySet()) + ".");
         }
         return endpoints.keySet().iterator().next();
     }
@@ -98,7 +105,8 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
             throw new UserError(
                     clients.isEmpty()
                             ? "The state has no client certificates. Add `clients = [\"NAME\"]` to the `tls` block, then run `skep apply`."
-                            : "Client \"" + client + "\" does not exist. Available clients: " + String.join(", ", clients) + ".");
+                            : "Client \"" + client + "\" does not exist. Available clients: "
+                                    + String.join(", ", clients) + ".");
         }
         return client;
     }
@@ -106,7 +114,8 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     private Path certificateDirectory(String client) {
         Path directory = ClientFiles.of(dataDirectory, client).directory();
         if (!Files.isDirectory(directory)) {
-            throw new UserError("The certificates of client " + client + " are not on this machine: directory " + displayPath.apply(directory) + " does not exist. Copy it from the machine that created them.");
+            throw new UserError("The certificates of client " + client + " are not on this machine: directory "
+                    + displayPath.apply(directory) + " does not exist. Copy it from the machine that created them.");
         }
         return directory.toAbsolutePath();
     }

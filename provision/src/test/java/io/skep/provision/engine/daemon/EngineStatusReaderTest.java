@@ -50,7 +50,8 @@ class EngineStatusReaderTest {
 
     @Test
     void unresponsive_engine_still_counts_as_installed() {
-        EngineStatus status = EngineStatusReader.parse("installed Docker version 28.5.2, build x\nversion null\ninfo \n");
+        EngineStatus status =
+                EngineStatusReader.parse("installed Docker version 28.5.2, build x\nversion null\ninfo \n");
 
         assertThat(status.installed()).isTrue();
         assertThat(status.binaryVersion()).isEqualTo("28.5.2");
@@ -60,7 +61,8 @@ class EngineStatusReaderTest {
 
     @Test
     void engine_without_runc_is_not_operational() {
-        assertThat(EngineStatusReader.parse(RUNNING.replace("runc", "crun")).isOperational()).isFalse();
+        assertThat(EngineStatusReader.parse(RUNNING.replace("runc", "crun")).isOperational())
+                .isFalse();
     }
 
     @Test

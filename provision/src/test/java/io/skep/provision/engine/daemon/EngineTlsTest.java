@@ -105,7 +105,8 @@ class EngineTlsTest {
     @Test
     void detects_and_renews_a_certificate_that_expires_misses_a_name_or_has_another_ca() throws Exception {
         configure(SPEC);
-        Entries specWithSan = spec(Map.of("listen", Values.text("10.0.0.5"), "sans", Values.texts(List.of("docker.example"))));
+        Entries specWithSan =
+                spec(Map.of("listen", Values.text("10.0.0.5"), "sans", Values.texts(List.of("docker.example"))));
         assertThat(certificateStatus(specWithSan)).isEqualTo("without docker.example");
         configure(specWithSan);
         assertThat(certificateStatus(specWithSan)).isEqualTo("valid");
@@ -164,8 +165,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void issues_a_new_key_after_an_interrupted_change()
-            throws Exception {
+    void issues_a_new_key_after_an_interrupted_change() throws Exception {
         configure(SPEC);
         String before = engine.host.file(TlsFiles.CERTIFICATE).orElseThrow();
         engine.host.run(EngineFiles.BACK_UP);
@@ -210,7 +210,8 @@ class EngineTlsTest {
     @Test
     void removes_the_docker_machine_drop_in_and_reopens_the_socket() throws Exception {
         configure(SPEC);
-        engine.host.file(TlsFiles.MACHINE_DROP_IN, "[Service]\nExecStart=\nExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n");
+        engine.host.file(
+                TlsFiles.MACHINE_DROP_IN, "[Service]\nExecStart=\nExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n");
         assertThat(observedTls(SPEC).get("listen")).isEqualTo(Value.NOTHING);
         int changes = engine.host.changes().size();
 
@@ -248,7 +249,8 @@ class EngineTlsTest {
     @ValueSource(strings = {"--data-root=/opt/docker", "--graph=/opt/docker", "--g /opt/docker"})
     void preserves_the_storage_flags_of_the_docker_machine_drop_in(String dataRootFlag) throws Exception {
         engine.host.file(
-                TlsFiles.MACHINE_DROP_IN, "[Service]\nExecStart=/usr/bin/dockerd --storage-driver overlay2 " + dataRootFlag + " \n");
+                TlsFiles.MACHINE_DROP_IN,
+                "[Service]\nExecStart=/usr/bin/dockerd --storage-driver overlay2 " + dataRootFlag + " \n");
 
         configure(SPEC);
 
@@ -267,9 +269,11 @@ class EngineTlsTest {
     }
 
     private Entries observedTls(Entries spec) throws Exception {
-        Observed observed =
-                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
-        return observed instanceof Observed.Present(Entries values, Entries _) ? Values.entriesOf(values, "tls") : Entries.NONE;
+        Observed observed = new EngineType()
+                .read(context, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
+        return observed instanceof Observed.Present(Entries values, Entries _)
+                ? Values.entriesOf(values, "tls")
+                : Entries.NONE;
     }
 
     private static Entries spec(Map<String, Value> tls) {

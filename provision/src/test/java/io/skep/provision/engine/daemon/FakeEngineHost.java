@@ -39,8 +39,7 @@ public final class FakeEngineHost {
         host.stub("os-release", 0, FACTS.formatted("systemd"));
         host.stub(EngineStatusReader.COMMAND.line(), () -> new CommandResult(0, statusOutput(), ""));
         host.stub(EngineService.JOURNAL.line(), () -> new CommandResult(0, journal, ""));
-        host.stub(
-                "apt-cache madison", 0, " docker.io | 20.10.24+dfsg1-1+b3 | http://m bookworm/main amd64 Packages\n");
+        host.stub("apt-cache madison", 0, " docker.io | 20.10.24+dfsg1-1+b3 | http://m bookworm/main amd64 Packages\n");
         host.stub("apt install", () -> {
             unfinished = false;
             binary.set("20.10.24+dfsg1");
@@ -101,7 +100,9 @@ public final class FakeEngineHost {
     /** Simulates a restart that succeeds only if the given version is installed, and returns its result. */
     public CommandResult restartOnlyIf(String version) {
         running.set(binary.get().equals(version) ? version : "");
-        return running.get().isEmpty() ? new CommandResult(1, "", "Job for docker.service failed") : new CommandResult(0, "", "");
+        return running.get().isEmpty()
+                ? new CommandResult(1, "", "Job for docker.service failed")
+                : new CommandResult(0, "", "");
     }
 
     public FakeEngineHost withoutRunc() {

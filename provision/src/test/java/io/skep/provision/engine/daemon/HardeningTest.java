@@ -70,7 +70,8 @@ class HardeningTest {
 
     @Test
     void can_be_enabled_in_a_profile() {
-        assertThat(Specs.of(Entries.NONE.with("profile", HARDENED)).get("options")).isEqualTo(Hardening.SETTINGS);
+        assertThat(Specs.of(Entries.NONE.with("profile", HARDENED)).get("options"))
+                .isEqualTo(Hardening.SETTINGS);
     }
 
     @Test
@@ -94,8 +95,8 @@ class HardeningTest {
 
     @Test
     void lists_requested_settings_under_their_daemon_json_keys() {
-        Entries spec = Specs.of(
-                HARDENED.with("log_driver", Values.text("syslog")).with("storage_opts", Values.texts(List.of("size=1G"))));
+        Entries spec = Specs.of(HARDENED.with("log_driver", Values.text("syslog"))
+                .with("storage_opts", Values.texts(List.of("size=1G"))));
 
         assertThat(Hardening.daemonSettings(spec))
                 .isEqualTo(Hardening.SETTINGS

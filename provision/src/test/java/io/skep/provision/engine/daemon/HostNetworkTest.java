@@ -36,13 +36,17 @@ class HostNetworkTest {
     void ignores_the_docker_machine_drop_in_when_detecting_socket_activation() throws Exception {
         Files.writeString(directory.resolve("10-machine.conf"), "[Service]\nExecStart=\n" + DOCKER_MACHINE);
         assertThat(isSocketActivated(PACKAGED, DOCKER_MACHINE)).isTrue();
-        assertThat(isSocketActivated(DOCKER_MACHINE, DOCKER_MACHINE)).as("a unit that never used socket activation").isFalse();
+        assertThat(isSocketActivated(DOCKER_MACHINE, DOCKER_MACHINE))
+                .as("a unit that never used socket activation")
+                .isFalse();
     }
 
     @Test
     void parses_and_validates_listen_addresses() {
-        assertThat(ListenAddress.parse("0.0.0.0").map(ListenAddress::hostAndPort)).hasValue("0.0.0.0:2376");
-        assertThat(ListenAddress.parse("10.0.0.5:2377").map(ListenAddress::hostAndPort)).hasValue("10.0.0.5:2377");
+        assertThat(ListenAddress.parse("0.0.0.0").map(ListenAddress::hostAndPort))
+                .hasValue("0.0.0.0:2376");
+        assertThat(ListenAddress.parse("10.0.0.5:2377").map(ListenAddress::hostAndPort))
+                .hasValue("10.0.0.5:2377");
         assertThat(ListenAddress.parse("::1").map(ListenAddress::hostAndPort)).hasValue("[0:0:0:0:0:0:0:1]:2376");
         assertThat(ListenAddress.parse("[::]:99").filter(ListenAddress::isWildcard))
                 .isPresent();
@@ -72,7 +76,8 @@ class HostNetworkTest {
      * Returns whether socket activation is detected, given the {@code ExecStart} of the unit file and the effective one
      * after all drop-ins.
      */
-    private boolean isSocketActivated(String unitFileCommand, String effectiveCommand) throws IOException, InterruptedException {
+    private boolean isSocketActivated(String unitFileCommand, String effectiveCommand)
+            throws IOException, InterruptedException {
         Files.writeString(directory.resolve("docker.service"), "[Service]\n" + unitFileCommand);
         Files.writeString(directory.resolve("used"), effectiveCommand);
         LocalShell shell = new LocalShell(directory);

@@ -34,7 +34,8 @@ class LogLimitTest {
         RefreshTarget target = new RefreshTarget(ENGINE, Optional.of(PLAIN), Optional.of(PLAIN), Entries.NONE);
         assertThat(new EngineType().read(contextFor(engine), target))
                 .isInstanceOfSatisfying(
-                        Observed.Present.class, observed -> assertThat(observed.values()).isEqualTo(PLAIN));
+                        Observed.Present.class,
+                        observed -> assertThat(observed.values()).isEqualTo(PLAIN));
         int changes = engine.host.changes().size();
         apply(engine, PLAIN);
         assertThat(engine.host.changes()).hasSize(changes);

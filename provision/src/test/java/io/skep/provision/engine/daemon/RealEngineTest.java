@@ -162,7 +162,8 @@ class RealEngineTest {
 
         assertThat(host.exec("cat /etc/docker/daemon.json")).isEqualTo(file);
         assertThat(host.exec("systemctl is-active docker")).isEqualTo("active");
-        assertThat(host.exec("ls -d " + EngineFiles.BACKUP_DIRECTORY + " 2>&1 || true")).contains("No such file");
+        assertThat(host.exec("ls -d " + EngineFiles.BACKUP_DIRECTORY + " 2>&1 || true"))
+                .contains("No such file");
     }
 
     @Test

@@ -37,7 +37,8 @@ class RealUntidyHostTest {
             ln -s /srv/site/daemon.json /etc/docker/daemon.json
             echo 'DOCKER_OPTS="--label rack=r1 --log-opt max-file=2 --log-opt max-size=1m"' > /etc/default/docker
             """;
-    private static final String DESCRIBE_DAEMON_JSON = "readlink /etc/docker/daemon.json; stat -c '%a %G' /srv/site/daemon.json";
+    private static final String DESCRIBE_DAEMON_JSON =
+            "readlink /etc/docker/daemon.json; stat -c '%a %G' /srv/site/daemon.json";
     private static final String LIST_LEFTOVERS = "docker --context default ps -aq; docker --context default images -aq";
 
     @TempDir
@@ -95,11 +96,14 @@ class RealUntidyHostTest {
     }
 
     private static String rejection(Connection host, String daemon) throws Exception {
-        return DaemonValidation.findRejection(host, JsonValues.parseObject(daemon).orElseThrow())
+        return DaemonValidation.findRejection(
+                        host, JsonValues.parseObject(daemon).orElseThrow())
                 .orElse("");
     }
 
-    private static void configure(FakeHostContext context, String attribute, Map<String, String> values) throws Exception {
-        new ConfigureEngine(ENGINE, Entries.NONE.with(attribute, Values.textEntries(values)), Entries.NONE).run(context);
+    private static void configure(FakeHostContext context, String attribute, Map<String, String> values)
+            throws Exception {
+        new ConfigureEngine(ENGINE, Entries.NONE.with(attribute, Values.textEntries(values)), Entries.NONE)
+                .run(context);
     }
 }

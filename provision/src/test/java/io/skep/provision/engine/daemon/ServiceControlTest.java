@@ -89,7 +89,8 @@ class ServiceControlTest {
                 "proxy",
                 Entries.of(Map.of("http", Values.text("http://proxy:3128"))))));
 
-        Entries observed = ServiceDropIn.parse(ServiceExports.render(ServiceDropIn.variables(spec)), Set.of("ONE", "TWO"));
+        Entries observed =
+                ServiceDropIn.parse(ServiceExports.render(ServiceDropIn.variables(spec)), Set.of("ONE", "TWO"));
 
         assertThat(observed.get("environment")).isEqualTo(spec.get("environment"));
         assertThat(Values.textOf(Values.entriesOf(observed, "proxy"), "http")).hasValue("http://proxy:3128");
@@ -102,7 +103,8 @@ class ServiceControlTest {
 
         assertThatThrownBy(() -> configure(engine, tls, Entries.NONE))
                 .isInstanceOf(UserError.class)
-                .hasMessage("alpha: tls requires systemd to open the engine's port, but debian 12 uses openrc." + " Remove the tls block. The engine remains reachable over SSH");
+                .hasMessage("alpha: tls requires systemd to open the engine's port, but debian 12 uses openrc."
+                        + " Remove the tls block. The engine remains reachable over SSH");
         assertThat(engine.host.changes()).isEmpty();
     }
 

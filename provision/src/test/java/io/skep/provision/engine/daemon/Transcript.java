@@ -97,7 +97,9 @@ public final class Transcript implements Connection {
                 real -> real.download(path)
                         .map(bytes -> new CommandResult(0, new String(bytes, StandardCharsets.UTF_8), ""))
                         .orElse(new CommandResult(1, "", "")));
-        return Optional.of(output).filter(CommandResult::isSuccess).map(file -> file.stdout().getBytes(StandardCharsets.UTF_8));
+        return Optional.of(output)
+                .filter(CommandResult::isSuccess)
+                .map(file -> file.stdout().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -150,7 +152,8 @@ public final class Transcript implements Connection {
                 .as(
                         "the command sent; if the change is intended, record again as described in docs/reference/operating-systems.md")
                 .isEqualTo(prefixLines("$", extractLines(next, "$")));
-        return new CommandResult(Integer.parseInt(extractLines(next, "=").strip()), extractLines(next, ">"), extractLines(next, "!"));
+        return new CommandResult(
+                Integer.parseInt(extractLines(next, "=").strip()), extractLines(next, ">"), extractLines(next, "!"));
     }
 
     private static String prefixLines(String marker, String lines) {

@@ -92,7 +92,8 @@ class UntidyHostTest {
         notInstalled.host.stub(
                 HostSetup.COMMAND, 0, "variable # /etc/default/docker\nvariable DOCKER_OPTS=\"" + flags + "\"\n");
 
-        new InstallEngine(ENGINE, Entries.NONE).run(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", notInstalled.host));
+        new InstallEngine(ENGINE, Entries.NONE)
+                .run(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", notInstalled.host));
 
         assertThat(notInstalled.host.file(EngineFiles.DAEMON_JSON).isPresent()).isEqualTo(limited);
     }
@@ -167,7 +168,8 @@ class UntidyHostTest {
 
         new ConfigureEngine(ENGINE, LOGS, Entries.NONE).run(context);
 
-        assertThat(context.progressLines()).contains("warning: cannot check that alpha starts containers: the host has no tar");
+        assertThat(context.progressLines())
+                .contains("warning: cannot check that alpha starts containers: the host has no tar");
     }
 
     @Test
@@ -176,8 +178,8 @@ class UntidyHostTest {
         old.host.stub("--download-only", 100, "E: Failed to fetch http://m/docker.io.deb 404\n");
         EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
 
-        assertThatThrownBy(() ->
-                        InstallEngine.stage(host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10"))))
+        assertThatThrownBy(() -> InstallEngine.stage(
+                        host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10"))))
                 .hasMessageContainingAll("cannot be downloaded", "docker.io.deb 404");
         assertThat(host.readStatus().binaryVersion()).isEqualTo("19.03.1");
     }

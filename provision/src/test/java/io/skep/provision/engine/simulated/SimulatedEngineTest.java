@@ -91,7 +91,8 @@ class SimulatedEngineTest {
         install("28.5");
         files.put("/var/lib/skep/archives/x.tar", "sha256:1 web:1");
 
-        assertThat(run(PreloadImages.loadCommand("/var/lib/skep/archives/x.tar")).isSuccess())
+        assertThat(run(PreloadImages.loadCommand("/var/lib/skep/archives/x.tar"))
+                        .isSuccess())
                 .isTrue();
 
         assertThat(PresentImages.parse(run(PresentImages.COMMAND).stdout(), false)

@@ -36,8 +36,7 @@ class EngineSourceTest {
             https://me:pw@a.org   | %s               | Put credentials in /etc/apt/auth.conf.d
             mirror                | %s               | repository.url must be a URL
             """)
-    void custom_repository_requires_a_url_and_a_full_fingerprint(
-            String url, String fingerprint, String problem) {
+    void custom_repository_requires_a_url_and_a_full_fingerprint(String url, String fingerprint, String problem) {
         Entries repository = Values.textEntries(
                 fingerprint.isEmpty()
                         ? Map.of("url", url)
@@ -55,7 +54,8 @@ class EngineSourceTest {
         assertThat(Specs.problems(Entries.of(Map.of(
                         "repository", Values.textEntries(Map.of("channel", "test")), "version", Values.text(">= 28")))))
                 .anySatisfy(problem -> assertThat(problem).contains("Set source = \"docker\""))
-                .anySatisfy(problem -> assertThat(problem).contains("version \">= 28\" is not valid. Use a full version"))
+                .anySatisfy(
+                        problem -> assertThat(problem).contains("version \">= 28\" is not valid. Use a full version"))
                 .hasSize(2);
     }
 
@@ -80,7 +80,8 @@ class EngineSourceTest {
         assertThatThrownBy(() -> install(engine, Entries.of(Map.of("version", Values.text("29")))))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
-                        "alpha: the existing Docker Engine 28.5.2 was not installed from the distribution's own packages," + " so skep cannot change it to 29. Set source = \"docker\", or change the engine manually");
+                        "alpha: the existing Docker Engine 28.5.2 was not installed from the distribution's own packages,"
+                                + " so skep cannot change it to 29. Set source = \"docker\", or change the engine manually");
         assertThat(engine.host.changes()).isEmpty();
     }
 
@@ -94,7 +95,8 @@ class EngineSourceTest {
         assertThatThrownBy(() -> install(missing, NONE_SOURCE))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
-                        "alpha: source = \"none\" prevents skep from installing Docker Engine. Install Docker Engine on" + " the host manually, and skep will configure it");
+                        "alpha: source = \"none\" prevents skep from installing Docker Engine. Install Docker Engine on"
+                                + " the host manually, and skep will configure it");
         assertThat(missing.host.changes()).isEmpty();
     }
 

@@ -34,8 +34,10 @@ class EngineSpecTest {
         Entries explicitNoProxy = http.with("no_proxy", Values.texts(List.of()));
         Entries onlyNoProxy = Entries.of(Map.of("no_proxy", Values.texts(List.of("example.org"))));
 
-        assertThat(Specs.of(Entries.NONE.with("proxy", explicitNoProxy)).get("proxy")).isEqualTo(explicitNoProxy);
-        assertThat(Specs.of(Entries.NONE.with("proxy", onlyNoProxy)).get("proxy")).isEqualTo(onlyNoProxy);
+        assertThat(Specs.of(Entries.NONE.with("proxy", explicitNoProxy)).get("proxy"))
+                .isEqualTo(explicitNoProxy);
+        assertThat(Specs.of(Entries.NONE.with("proxy", onlyNoProxy)).get("proxy"))
+                .isEqualTo(onlyNoProxy);
         assertThat(Specs.of(Entries.NONE.with("proxy", Entries.NONE)).get("proxy"))
                 .isEqualTo(Entries.NONE);
     }
@@ -123,7 +125,8 @@ class EngineSpecTest {
                 .asString()
                 .contains("conflicts with the engine's service unit");
         assertThat(Specs.problems(options("data-root")))
-                .containsExactly("host.real: options must not contain \"data-root\". Use the attribute \"data_root\" instead.");
+                .containsExactly(
+                        "host.real: options must not contain \"data-root\". Use the attribute \"data_root\" instead.");
         assertThat(Specs.problems(options("mtu"))).isEmpty();
         assertThat(Specs.problems(Entries.of(Map.of("users", Values.texts(List.of("ann", "-G"))))))
                 .containsExactly("host.real: users contains \"-G\", which is not a valid user name.");
@@ -132,7 +135,8 @@ class EngineSpecTest {
         assertThat(Specs.problems(Entries.of(Map.of(
                         "environment", Values.textEntries(Map.of("HTTP_PROXY", "x")),
                         "proxy", Values.textEntries(Map.of("http", "y"))))))
-                .containsExactly("host.real: \"HTTP_PROXY\" in environment conflicts with the proxy block. Remove one of them.");
+                .containsExactly(
+                        "host.real: \"HTTP_PROXY\" in environment conflicts with the proxy block. Remove one of them.");
     }
 
     @Test

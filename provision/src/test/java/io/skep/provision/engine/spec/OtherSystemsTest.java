@@ -106,7 +106,9 @@ class OtherSystemsTest {
         runLifecycle(system, host);
 
         assertThat(host.text().length()).as("length of the replayed transcript").isEqualTo(recorded.length());
-        assertThat(host.unsentPositions()).as("synthetic commands that were not sent").isEmpty();
+        assertThat(host.unsentPositions())
+                .as("synthetic commands that were not sent")
+                .isEmpty();
     }
 
     @Tag("slow")
@@ -149,8 +151,8 @@ class OtherSystemsTest {
     private void record(EmulatedSystem system, LabHost host) throws Exception {
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         try (SshConnections connections = new SshConnections(Optional.empty())) {
-            Transcript transcript =
-                    Transcript.recording(connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
+            Transcript transcript = Transcript.recording(
+                    connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
             runLifecycle(system, transcript);
             if ("write".equals(System.getProperty("skep.transcripts"))) {
                 Files.writeString(system.transcript(), transcript.text());
@@ -165,11 +167,14 @@ class OtherSystemsTest {
     private void runLifecycle(EmulatedSystem system, Connection host) throws Exception {
         FakeHostContext context = new FakeHostContext(directory).withHost("real", host);
         Entries unpinnedSpec = spec(system, host);
-        Entries initialSpec = system == EmulatedSystem.ARCH ? unpinnedSpec : unpinnedSpec.with("version", Values.text(OLDER));
+        Entries initialSpec =
+                system == EmulatedSystem.ARCH ? unpinnedSpec : unpinnedSpec.with("version", Values.text(OLDER));
 
         run(context, new EngineType().planSteps(new Change.Create(ENGINE, initialSpec, false), new StubPlanContext()));
-        Observed observed =
-                new EngineType().read(context, new RefreshTarget(ENGINE, Optional.of(initialSpec), Optional.of(initialSpec), Entries.NONE));
+        Observed observed = new EngineType()
+                .read(
+                        context,
+                        new RefreshTarget(ENGINE, Optional.of(initialSpec), Optional.of(initialSpec), Entries.NONE));
         assertThat(((Observed.Present) observed).values()).isEqualTo(initialSpec);
         assertThat(shellOutput(host, "systemctl is-enabled docker.service || ls /etc/runlevels/default"))
                 .isEqualTo(system == EmulatedSystem.ALPINE ? "docker" : "enabled");
@@ -180,12 +185,14 @@ class OtherSystemsTest {
         switch (system) {
             case ARCH -> {}
             case FLATCAR ->
-                assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER)).hasMessageContaining("Flatcar ships it with the operating system");
+                assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER))
+                        .hasMessageContaining("Flatcar ships it with the operating system");
             case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU, ALPINE -> upgrade(context, host, initialSpec);
         }
 
         run(context, List.of(new UnconfigureEngine(ENGINE, initialSpec), new UninstallEngine(ENGINE, initialSpec)));
-        assertThat(shellOutput(host, "grep -rE 'size=|COLOUR' /etc/docker /etc/systemd; ls /etc/yum.repos.d | grep skep"))
+        assertThat(shellOutput(
+                        host, "grep -rE 'size=|COLOUR' /etc/docker /etc/systemd; ls /etc/yum.repos.d | grep skep"))
                 .isEmpty();
         assertThat(shellOutput(host, "command -v dockerd || pidof dockerd"))
                 .isEqualTo(system == EmulatedSystem.FLATCAR ? "/usr/sbin/dockerd" : "");
@@ -197,7 +204,8 @@ class OtherSystemsTest {
 
         run(context, List.of(new ConfigureEngine(ENGINE, large, EngineSpec.removedSettings(spec, large), false)));
 
-        assertThat(shellOutput(host, "docker info -f '{{.Labels}}'; pidof dockerd")).isEqualTo("[size=large]\n" + pid);
+        assertThat(shellOutput(host, "docker info -f '{{.Labels}}'; pidof dockerd"))
+                .isEqualTo("[size=large]\n" + pid);
     }
 
     /** Checks that a system upgrade keeps the engine's version, then upgrades and downgrades the engine. */

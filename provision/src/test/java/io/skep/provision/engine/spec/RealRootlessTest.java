@@ -101,10 +101,8 @@ class RealRootlessTest {
         assertThat(host.exec("docker info -f '{{.DockerRootDir}} {{.Labels}} {{.SecurityOptions}}'"))
                 .startsWith("/opt/ann [size=small]")
                 .contains("name=rootless");
-        assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
-                .contains("CANARY=one");
-        host.exec(
-                "tar -C / -ch usr/bin/cat lib64 $(ldd /usr/bin/cat | grep -o '/lib/[^ ]*') | docker import - cat:1");
+        assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ")).contains("CANARY=one");
+        host.exec("tar -C / -ch usr/bin/cat lib64 $(ldd /usr/bin/cat | grep -o '/lib/[^ ]*') | docker import - cat:1");
         assertThat(host.exec("runuser -u ann -- docker run --name kept cat:1 cat /proc/self/uid_map"))
                 .matches("0 +" + host.exec("id -u ann") + " +1\\s+1 +\\d+ +65536");
         assertThat(observedValues(ROOTLESS_SPEC)).isEqualTo(ROOTLESS_SPEC);
@@ -121,7 +119,8 @@ class RealRootlessTest {
         assertThat(host.exec("docker info -f '{{.Labels}}'; pidof dockerd")).isEqualTo("[size=large]\n" + pid);
         assertThatThrownBy(() -> apply(large.with("options", Values.textEntries(Map.of("none-such", "x")))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("none-such", "The previous settings were restored, and the engine is running with them");
+                .hasMessageContainingAll(
+                        "none-such", "The previous settings were restored, and the engine is running with them");
         assertThat(observedValues(large)).isEqualTo(large);
     }
 

@@ -76,7 +76,8 @@ class ChangeEngineUserTest {
 
         new InstallEngine(ENGINE, Entries.NONE).run(contextFor(notInstalled));
 
-        assertThat(notInstalled.host.changes()).containsSubsequence(RootlessService.DISABLE.line(), EngineFiles.BACK_UP.line());
+        assertThat(notInstalled.host.changes())
+                .containsSubsequence(RootlessService.DISABLE.line(), EngineFiles.BACK_UP.line());
     }
 
     private static FakeHostContext contextFor(FakeEngineHost engine) {

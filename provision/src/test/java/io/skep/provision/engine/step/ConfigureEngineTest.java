@@ -106,7 +106,8 @@ class ConfigureEngineTest {
 
         assertThatThrownBy(() -> configure(LOGS))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("alpha: Docker Engine rejected", "unknown key", "the engine was not restarted");
+                .hasMessageContainingAll(
+                        "alpha: Docker Engine rejected", "unknown key", "the engine was not restarted");
         assertThat(engine.host.changes())
                 .contains(EngineFiles.RESTORE.line())
                 .doesNotContain(EngineService.RESTART.line());
@@ -167,7 +168,8 @@ class ConfigureEngineTest {
         assertThatThrownBy(() -> configure(Entries.of(Map.of("data_root", Values.text("/opt/docker")))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll(
-                        "alpha: the engine stores its swarm membership in /var/lib/docker", "Remove the host from the swarm");
+                        "alpha: the engine stores its swarm membership in /var/lib/docker",
+                        "Remove the host from the swarm");
         assertThat(engine.host.changes()).isEmpty();
     }
 

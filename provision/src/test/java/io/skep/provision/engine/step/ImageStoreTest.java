@@ -37,8 +37,10 @@ class ImageStoreTest {
 
     @Test
     void allows_a_downgrade_if_the_topology_or_the_host_selects_the_store() throws Exception {
-        FakeEngineHost configuredInSpec = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
-        FakeEngineHost configuredOnHost = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
+        FakeEngineHost configuredInSpec =
+                FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
+        FakeEngineHost configuredOnHost =
+                FakeEngineHost.runningVersion("29.0.2").withContainerdImages(5);
         configuredOnHost.host.file(EngineFiles.DAEMON_JSON, "{\"features\": {\"containerd-snapshotter\": true}}");
         Entries features = Entries.NONE.with("containerd-snapshotter", Values.bool(true));
 

@@ -113,8 +113,8 @@ class InstallEngineTest {
 
         assertThatThrownBy(() -> install(engine, SPEC.with("version", Values.text("28"))))
                 .isInstanceOf(UserError.class)
-                .hasMessage(
-                        "alpha: Docker Engine 28 is not available from the distribution's own packages." + " Available versions: 20.10.24+dfsg1-1+b3");
+                .hasMessage("alpha: Docker Engine 28 is not available from the distribution's own packages."
+                        + " Available versions: 20.10.24+dfsg1-1+b3");
         assertThat(engine.host.changes()).anyMatch(line -> line.startsWith("detached act-1-lists-anew: "));
         assertThat(engine.host.changes()).noneMatch(line -> line.contains("apt install"));
     }
@@ -161,7 +161,8 @@ class InstallEngineTest {
         assertThatThrownBy(() -> install(new FakeEngineHost().withInit("runit"), SPEC))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining(
-                        "alpha: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora," + " Amazon Linux, SUSE, Alpine and Arch; this host runs debian 12 with runit and apt-get");
+                        "alpha: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora,"
+                                + " Amazon Linux, SUSE, Alpine and Arch; this host runs debian 12 with runit and apt-get");
     }
 
     @Test

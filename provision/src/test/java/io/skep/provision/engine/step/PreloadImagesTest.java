@@ -103,7 +103,8 @@ class PreloadImagesTest {
 
         assertThat(PresentImages.parse("sha256:1 a:1\nsha256:1 a:2\n", false).containsAll(archive))
                 .isTrue();
-        assertThat(PresentImages.parse("sha256:1 a:1\n", false).containsAll(archive)).isFalse();
+        assertThat(PresentImages.parse("sha256:1 a:1\n", false).containsAll(archive))
+                .isFalse();
         assertThat(PresentImages.parse("sha256:1 a:1\nsha256:2 a:2\n", false).containsAll(archive))
                 .isFalse();
         assertThat(PresentImages.parse("sha256:1 <none>:<none>\n", false).containsAll(archive))
@@ -114,8 +115,10 @@ class PreloadImagesTest {
     void compares_only_tags_in_the_containerd_store() {
         ImageArchive archive = new ImageArchive(List.of(new ImageArchive.Image(List.of("a:1"), "sha256:1")));
 
-        assertThat(PresentImages.parse("sha256:9 a:1\n", true).containsAll(archive)).isTrue();
-        assertThat(PresentImages.parse("sha256:9 b:1\n", true).containsAll(archive)).isFalse();
+        assertThat(PresentImages.parse("sha256:9 a:1\n", true).containsAll(archive))
+                .isTrue();
+        assertThat(PresentImages.parse("sha256:9 b:1\n", true).containsAll(archive))
+                .isFalse();
     }
 
     private FakeHostContext preload(String... archives) throws Exception {

@@ -81,7 +81,8 @@ class PreviousEngineTest {
 
     @Test
     void resumed_run_rolls_back_an_engine_that_dropped_out_of_its_swarm() throws Exception {
-        FakeEngineHost engine = upgradableEngine().inSwarm("error").withBinary(NEW).restart();
+        FakeEngineHost engine =
+                upgradableEngine().inSwarm("error").withBinary(NEW).restart();
         engine.host.stub(EngineService.RESTART.line(), () -> {
             engine.restart().inSwarm("active");
             return new CommandResult(0, "", "");
@@ -144,7 +145,8 @@ class PreviousEngineTest {
 
         assertThat(EngineOutputs.clearRollbackReason(Entries.NONE, priorOutputs))
                 .isEqualTo(Entries.of(Map.of("held_back", Values.text(""))));
-        assertThat(EngineOutputs.clearRollbackReason(Entries.NONE, Entries.NONE)).isEqualTo(Entries.NONE);
+        assertThat(EngineOutputs.clearRollbackReason(Entries.NONE, Entries.NONE))
+                .isEqualTo(Entries.NONE);
     }
 
     @Test
@@ -153,10 +155,12 @@ class PreviousEngineTest {
         Entries stored = Entries.of(Map.of("version", Values.text(OLD)));
         Entries previous = Entries.of(Map.of("former_version", Values.text(OLD)));
 
-        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, stored, stopped)).isEqualTo(previous);
+        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, stored, stopped))
+                .isEqualTo(previous);
         assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, previous.with("version", Values.text(NEW)), stopped))
                 .isEqualTo(Entries.of(Map.of("former_version", Values.text(""))));
-        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, Entries.NONE, stopped)).isEqualTo(Entries.NONE);
+        assertThat(EngineOutputs.withPreviousVersion(Entries.NONE, Entries.NONE, stopped))
+                .isEqualTo(Entries.NONE);
     }
 
     /** Returns an engine that runs the old version, with a repository that also offers the new one. */

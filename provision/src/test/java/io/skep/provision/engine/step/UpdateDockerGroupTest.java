@@ -51,7 +51,8 @@ class UpdateDockerGroupTest {
 
     @Test
     void does_not_observe_unmanaged_members() throws Exception {
-        RefreshTarget target = new RefreshTarget(ENGINE, Optional.of(users("ann", "bob")), Optional.of(users("carol")), Entries.NONE);
+        RefreshTarget target =
+                new RefreshTarget(ENGINE, Optional.of(users("ann", "bob")), Optional.of(users("carol")), Entries.NONE);
 
         assertThat(new EngineType().read(context, target))
                 .isInstanceOfSatisfying(

@@ -84,7 +84,8 @@ class CertificatesTest {
         Path key = generateKey("user", "ed25519");
 
         assertThat(connectFailure(endpointWith(key, Optional.of(publicKeyFile(key)))))
-                .hasMessage("cannot log in to alpha: the certificate " + publicKeyFile(key) + " cannot be used: it does not contain an OpenSSH certificate");
+                .hasMessage("cannot log in to alpha: the certificate " + publicKeyFile(key)
+                        + " cannot be used: it does not contain an OpenSSH certificate");
         assertThat(connectFailure(endpointWith(key, Optional.of(directory.resolve("none")))))
                 .hasMessageContaining("the file does not exist");
     }
@@ -101,7 +102,8 @@ class CertificatesTest {
         server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
 
         assertThat(connectFailure(endpointTrusting("@cert-authority", generateKey("other", "ed25519"))))
-                .hasMessageContaining("the host certificate of alpha (127.0.0.1:" + server.port() + ") was rejected:" + " it is signed by SHA256:")
+                .hasMessageContaining("the host certificate of alpha (127.0.0.1:" + server.port() + ") was rejected:"
+                        + " it is signed by SHA256:")
                 .hasMessageContaining("which is not a CA listed in " + directory.resolve("known_hosts") + ":1");
     }
 
@@ -109,10 +111,12 @@ class CertificatesTest {
     void accepts_a_host_certificate_whose_key_is_known() throws Exception {
         Endpoint endpoint = server.endpoint();
         server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
-        String fingerprint =
-                LocalCommands.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
+        String fingerprint = LocalCommands.run(
+                        "ssh-keygen", "-lf", server.hostKey().toString())
+                .split(" ", -1)[1];
 
-        assertThat(runEcho(endpoint.with(new HostTrust.Fingerprint(fingerprint)))).isEqualTo("here");
+        assertThat(runEcho(endpoint.with(new HostTrust.Fingerprint(fingerprint))))
+                .isEqualTo("here");
     }
 
     @Test
@@ -147,7 +151,8 @@ class CertificatesTest {
         server.presentHostCertificate(sign(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
         Endpoint endpoint = endpointTrusting("@cert-authority", authority);
         Path knownHosts = directory.resolve("known_hosts");
-        Files.writeString(knownHosts, Files.readString(knownHosts) + "@revoked * " + Files.readString(publicKeyFile(authority)));
+        Files.writeString(
+                knownHosts, Files.readString(knownHosts) + "@revoked * " + Files.readString(publicKeyFile(authority)));
 
         assertThat(connectFailure(endpoint)).hasMessageContaining("is marked as revoked");
     }

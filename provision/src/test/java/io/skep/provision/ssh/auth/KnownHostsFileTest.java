@@ -34,10 +34,13 @@ class KnownHostsFileTest {
         KnownHostsFile file = KnownHostsFile.read("# comment\n\nalpha" + KEY
                 + "alpha ssh-rsa not~base64\n@cert-authority alpha" + KEY + "@revoked alpha" + KEY + "alpha\n");
 
-        assertThat(file.linesFor("alpha", 22)).extracting(KnownHostsFile.Line::number).containsExactly(3, 5, 6);
+        assertThat(file.linesFor("alpha", 22))
+                .extracting(KnownHostsFile.Line::number)
+                .containsExactly(3, 5, 6);
         assertThat(file.linesFor("alpha", 22))
                 .extracting(KnownHostsFile.Line::marker)
-                .containsExactly(KnownHostsFile.Marker.HOST, KnownHostsFile.Marker.AUTHORITY, KnownHostsFile.Marker.REVOKED);
+                .containsExactly(
+                        KnownHostsFile.Marker.HOST, KnownHostsFile.Marker.AUTHORITY, KnownHostsFile.Marker.REVOKED);
     }
 
     @Test

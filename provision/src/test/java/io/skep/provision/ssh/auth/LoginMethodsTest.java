@@ -87,7 +87,8 @@ class LoginMethodsTest {
         Path key = host.newAuthorizedKey("secret-" + type, "-t", type, "-N", "correct horse");
         Value passphrase = new Secret(Values.text("correct horse"), new Source("var.passphrase", Value.Entries.NONE));
 
-        assertThat(effectiveUser(withPassphrase(host.endpoint("root", key), passphrase))).isEqualTo("root");
+        assertThat(effectiveUser(withPassphrase(host.endpoint("root", key), passphrase)))
+                .isEqualTo("root");
     }
 
     @Test
@@ -98,7 +99,8 @@ class LoginMethodsTest {
         RemoteException missing = connectFailure(endpoint);
         RemoteException wrong = connectFailure(withPassphrase(endpoint, Values.text("battery staple")));
 
-        assertThat(missing).hasMessageContaining("login: the key file " + key + " cannot be read; if it has a passphrase");
+        assertThat(missing)
+                .hasMessageContaining("login: the key file " + key + " cannot be read; if it has a passphrase");
         assertThat(wrong)
                 .hasMessageContaining("cannot be read with the configured passphrase")
                 .hasMessageNotContaining("battery");
@@ -108,8 +110,8 @@ class LoginMethodsTest {
     @Test
     void logs_in_with_more_agent_keys_than_max_auth_tries() throws Exception {
         Path socket = directory.resolve("agent");
-        String pid =
-                LocalCommands.run("sh", "-c", "ssh-agent -a " + socket + " | sed -n 's/.*SSH_AGENT_PID=\\([0-9]*\\).*/\\1/p'");
+        String pid = LocalCommands.run(
+                "sh", "-c", "ssh-agent -a " + socket + " | sed -n 's/.*SSH_AGENT_PID=\\([0-9]*\\).*/\\1/p'");
         try {
             for (int index = 0; index < 7; index++) {
                 addToAgent(socket, host.newKey("spare" + index, "-t", "ed25519"));
@@ -117,7 +119,8 @@ class LoginMethodsTest {
             addToAgent(socket, host.newAuthorizedKey("agent-rsa", "-t", "rsa"));
             connections = new SshConnections(Optional.of(socket));
 
-            assertThat(effectiveUser(withoutKey(host.endpoint("root", authorizedKey)))).isEqualTo("root");
+            assertThat(effectiveUser(withoutKey(host.endpoint("root", authorizedKey))))
+                    .isEqualTo("root");
         } finally {
             LocalCommands.run("kill", pid);
         }
@@ -127,13 +130,14 @@ class LoginMethodsTest {
     @CsvSource({"ed25519", "ecdsa", "rsa"})
     void the_agent_signs_with_every_type_of_key(String type) throws Exception {
         Path socket = directory.resolve("agent-" + type);
-        String pid =
-                LocalCommands.run("sh", "-c", "ssh-agent -a " + socket + " | sed -n 's/.*SSH_AGENT_PID=\\([0-9]*\\).*/\\1/p'");
+        String pid = LocalCommands.run(
+                "sh", "-c", "ssh-agent -a " + socket + " | sed -n 's/.*SSH_AGENT_PID=\\([0-9]*\\).*/\\1/p'");
         try {
             addToAgent(socket, host.newAuthorizedKey("signs-" + type, "-t", type));
             connections = new SshConnections(Optional.of(socket));
 
-            assertThat(effectiveUser(withoutKey(host.endpoint("admin", authorizedKey)))).isEqualTo("root");
+            assertThat(effectiveUser(withoutKey(host.endpoint("admin", authorizedKey))))
+                    .isEqualTo("root");
         } finally {
             LocalCommands.run("kill", pid);
         }
@@ -153,8 +157,8 @@ class LoginMethodsTest {
         RemoteException error = connectFailure(host.endpoint("admin", key));
 
         assertThat(error)
-                .hasMessageContaining(
-                        "cannot log in to login (" + host.address() + ":22): authentication failed for admin with the key " + key)
+                .hasMessageContaining("cannot log in to login (" + host.address()
+                        + ":22): authentication failed for admin with the key " + key)
                 .hasMessageContaining("authorized_keys");
         assertThat(error.retryable()).isFalse();
     }
@@ -167,7 +171,8 @@ class LoginMethodsTest {
         String fingerprint = Fingerprint.of(
                 java.util.Base64.getDecoder().decode(host.hostKey("rsa").split(" ", -1)[1]));
 
-        assertThat(effectiveUser(endpoint.with(new HostTrust.Fingerprint(fingerprint)))).isEqualTo("root");
+        assertThat(effectiveUser(endpoint.with(new HostTrust.Fingerprint(fingerprint))))
+                .isEqualTo("root");
     }
 
     @Test
@@ -177,7 +182,8 @@ class LoginMethodsTest {
         Endpoint endpoint = host.endpoint("root", authorizedKey);
         String offered = Fingerprint.of(
                 java.util.Base64.getDecoder().decode(host.hostKey("ed25519").split(" ", -1)[1]));
-        String expected = LocalCommands.run("ssh-keygen", "-lf", other.toString()).split(" ", -1)[1];
+        String expected =
+                LocalCommands.run("ssh-keygen", "-lf", other.toString()).split(" ", -1)[1];
 
         RemoteException keyMismatch = connectFailure(endpoint.with(new HostTrust.PublicKey(line)));
         RemoteException fingerprintMismatch = connectFailure(endpoint.with(new HostTrust.Fingerprint(expected)));
@@ -228,7 +234,9 @@ class LoginMethodsTest {
         RemoteException error = connectFailure(closed);
 
         assertThat(error)
-                .hasMessage("cannot reach login (" + endpoint.address() + ":2222): connection refused; check that the host is running and its SSH server listens on this port");
+                .hasMessage(
+                        "cannot reach login (" + endpoint.address()
+                                + ":2222): connection refused; check that the host is running and its SSH server listens on this port");
         assertThat(error.retryable()).isTrue();
     }
 
@@ -238,8 +246,8 @@ class LoginMethodsTest {
             booting.exec("systemctl mask --now ssh");
             Path key = booting.newAuthorizedKey("booting", "-t", "ed25519");
             Endpoint endpoint = booting.endpoint("root", key);
-            Thread sshStarter = Thread.ofVirtual()
-                    .start(() -> booting.exec("sleep 2; systemctl unmask ssh; systemctl start ssh"));
+            Thread sshStarter =
+                    Thread.ofVirtual().start(() -> booting.exec("sleep 2; systemctl unmask ssh; systemctl start ssh"));
 
             assertThat(effectiveUser(endpoint)).isEqualTo("root");
             sshStarter.join();
@@ -251,9 +259,11 @@ class LoginMethodsTest {
         try (LabHost second = LabHost.start("second", directory)) {
             Path key = second.newAuthorizedKey("second", "-t", "ed25519");
             Jump first = new Jump.Machine("login", host.endpoint("admin", authorizedKey));
-            Jump secondJump = new Jump.Machine("second", second.endpoint("admin", key).through(first));
+            Jump secondJump =
+                    new Jump.Machine("second", second.endpoint("admin", key).through(first));
 
-            assertThat(effectiveUser(host.endpoint("root", authorizedKey).through(secondJump))).isEqualTo("root");
+            assertThat(effectiveUser(host.endpoint("root", authorizedKey).through(secondJump)))
+                    .isEqualTo("root");
             second.exec("echo AllowTcpForwarding no > /etc/ssh/sshd_config.d/05-none.conf; systemctl restart ssh");
             connections.close();
             assertThat(connectFailure(host.endpoint("root", authorizedKey).through(secondJump)))

@@ -38,7 +38,8 @@ class ConnectFailuresTest {
         assertThat(ConnectFailures.toRemoteException("bravo", new UnknownHostException("bravo"))
                         .retryable())
                 .isFalse();
-        assertThat(ConnectFailures.toRemoteException("bravo", new SocketTimeoutException()).retryable())
+        assertThat(ConnectFailures.toRemoteException("bravo", new SocketTimeoutException())
+                        .retryable())
                 .isTrue();
     }
 

@@ -75,7 +75,8 @@ class JumpTunnelTest {
     void a_bastion_that_is_also_a_host_uses_one_connection() throws Exception {
         connect("bastion", bastion.endpoint());
 
-        assertThat(runEcho(connect("alpha", alpha.endpoint().through(bastion())))).isEqualTo("here");
+        assertThat(runEcho(connect("alpha", alpha.endpoint().through(bastion()))))
+                .isEqualTo("here");
         assertThat(bastion.logins()).isEqualTo(1);
     }
 
@@ -95,7 +96,8 @@ class JumpTunnelTest {
         Jump impostor = new Jump.Machine("bastion", bastion.endpoint().with(WRONG_FINGERPRINT));
 
         RemoteException first = connectFailure(alpha.endpoint().through(impostor));
-        RemoteException second = connectFailure(alpha.endpoint().with(WRONG_FINGERPRINT).through(bastion()));
+        RemoteException second =
+                connectFailure(alpha.endpoint().with(WRONG_FINGERPRINT).through(bastion()));
 
         assertThat(first)
                 .hasMessageStartingWith("cannot reach alpha through bastion: the host key of bastion (127.0.0.1:"
@@ -111,7 +113,8 @@ class JumpTunnelTest {
         Endpoint target = alpha.endpoint().through(bastion());
         alpha.close();
         assertThat(connectFailure(target))
-                .hasMessageStartingWith("cannot reach alpha (127.0.0.1:" + target.port() + ") through bastion (127.0.0.1:" + bastion.port() + "): bastion cannot connect to it")
+                .hasMessageStartingWith("cannot reach alpha (127.0.0.1:" + target.port()
+                        + ") through bastion (127.0.0.1:" + bastion.port() + "): bastion cannot connect to it")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(true);
 

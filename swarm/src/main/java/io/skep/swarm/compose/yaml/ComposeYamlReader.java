@@ -61,7 +61,9 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
                 return Optional.of(mapping);
             }
             diagnostics.error(
-                    "Invalid Compose file", "A Compose file must be a mapping with the key \"services\".", root.range());
+                    "Invalid Compose file",
+                    "A Compose file must be a mapping with the key \"services\".",
+                    root.range());
         } catch (MarkedYamlEngineException e) {
             SourceRange location = e.getProblemMark()
                     .map(mark -> range(source, new CodePoints(source.text()), mark, mark))
@@ -80,7 +82,10 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
         Optional<YamlNode> root = nextDocument().map(this::readNode);
         for (Optional<Event> next = nextDocument(); next.isPresent(); next = nextDocument()) {
             if (!YamlNode.isNull(readNode(next.get()))) {
-                throw reject("Multiple YAML documents", "A Compose file must contain only one YAML document.", range(next.get()));
+                throw reject(
+                        "Multiple YAML documents",
+                        "A Compose file must contain only one YAML document.",
+                        range(next.get()));
             }
         }
         return root.filter(document -> !YamlNode.isNull(document))
@@ -182,8 +187,10 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
     @Override
     protected SourceRange range(Event event) {
         Mark start = event.getStartMark().orElseThrow();
-        boolean singleLineScalar = event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
-        return range(source, offsets, start, singleLineScalar ? event.getEndMark().orElse(start) : start);
+        boolean singleLineScalar =
+                event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
+        return range(
+                source, offsets, start, singleLineScalar ? event.getEndMark().orElse(start) : start);
     }
 
     private static SourceRange range(SourceFile source, CodePoints offsets, Mark start, Mark end) {

@@ -33,7 +33,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     static final String ROLLBACK_REASON_OUTPUT = "held_back";
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
-    private static final String ADVICE = ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back, then run `skep apply`";
+    private static final String ADVICE = ". The upgrade has stopped. Fix the problem, or revert the change in the"
+            + " topology to roll back, then run `skep apply`";
 
     @Override
     public Address target() {
@@ -52,11 +53,12 @@ public record CheckUpgraded(Address address, String observe) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String reason =
-                Values.textOf(context.outputs(address.as("engine")), ROLLBACK_REASON_OUTPUT).orElse("");
+        String reason = Values.textOf(context.outputs(address.as("engine")), ROLLBACK_REASON_OUTPUT)
+                .orElse("");
         if (!reason.isEmpty()) {
             throw new UserError(
-                    reason + ". The node accepts tasks again. The upgrade has stopped. Fix the cause, or set the" + " previous version in the topology, then run `skep apply`");
+                    reason + ". The node accepts tasks again. The upgrade has stopped. Fix the cause, or set the"
+                            + " previous version in the topology, then run `skep apply`");
         }
         String id = NodeDocument.requiredId(context, address);
         awaitRecovery(context, id);
@@ -69,7 +71,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
             context.progress(
                     OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.CONNECTED
                             ? "note: overlay traffic flows to and from " + address.label()
-                            : "warning: no other node currently responds to " + address.label() + " over the overlay network");
+                            : "warning: no other node currently responds to " + address.label()
+                                    + " over the overlay network");
         }
         return PreDrainSnapshot.cleared();
     }
@@ -89,8 +92,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     }
 
     private Optional<String> findProblem(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        List<ObjectNode> nodeTasks =
-                Managers.executeOnce(context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
+        List<ObjectNode> nodeTasks = Managers.executeOnce(
+                context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
         for (ObjectNode task : nodeTasks) {
             boolean shouldRun = task.path("DesiredState").asString("").equals("running")
@@ -99,8 +102,10 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                 return Optional.of("a task on the node is " + ReplicaStatus.describe(task));
             }
         }
-        if (hadOverlayConnectivity(context) && OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.DISCONNECTED) {
-            return Optional.of("no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
+        if (hadOverlayConnectivity(context)
+                && OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.DISCONNECTED) {
+            return Optional.of(
+                    "no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
         }
         return ReplicaWaiter.readStatuses(context).stream()
                 .filter(ReplicaStatus::isDegraded)
@@ -110,7 +115,9 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     }
 
     private boolean hadOverlayConnectivity(ApplyContext context) {
-        return PreDrainSnapshot.fromOutputs(context.outputs(address)).filter(PreDrainSnapshot::overlayConnected).isPresent();
+        return PreDrainSnapshot.fromOutputs(context.outputs(address))
+                .filter(PreDrainSnapshot::overlayConnected)
+                .isPresent();
     }
 
     private static boolean wasDegraded(Optional<PreDrainSnapshot> snapshot, String serviceId) {

@@ -38,7 +38,8 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
         Placement placement = Placement.of(spec);
         long capacity = placement.maxTasks(remaining);
         return capacity < Math.min(status.totalRunning(), status.replicas())
-                ? Optional.of("service " + status.name() + " needs " + status.replicas() + " tasks, but the other nodes can run at most " + capacity + placement.describe())
+                ? Optional.of("service " + status.name() + " needs " + status.replicas()
+                        + " tasks, but the other nodes can run at most " + capacity + placement.describe())
                 : Optional.empty();
     }
 
@@ -52,7 +53,7 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
         LocalVolumes volumes = LocalVolumes.of(spec);
         return volumes.isEmpty() || Placement.of(spec).eligibleNodes(remaining).isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        volumes.leftBehindWarning("The service " + status.name(), "Draining moves tasks to other nodes."));
+                : Optional.of(volumes.leftBehindWarning(
+                        "The service " + status.name(), "Draining moves tasks to other nodes."));
     }
 }

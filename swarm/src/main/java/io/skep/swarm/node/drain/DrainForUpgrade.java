@@ -65,12 +65,14 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
         List<String> losses = TaskEvacuation.losses(context, id.get());
         if (!losses.isEmpty()) {
             throw new RemoteException(
-                    address.label() + " was not drained: " + String.join("; ", losses) + ". " + TaskEvacuation.LOSS_ADVICE,
+                    address.label() + " was not drained: " + String.join("; ", losses) + ". "
+                            + TaskEvacuation.LOSS_ADVICE,
                     false);
         }
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
                 .evacuate(context, id.get(), PreDrainSnapshot.required(context, address))
-                .forEach(each -> context.progress("warning: service " + each.describe() + " until " + address.label() + " is back, because no other node can run its tasks"));
+                .forEach(each -> context.progress("warning: service " + each.describe() + " until " + address.label()
+                        + " is back, because no other node can run its tasks"));
         if (NodeDocument.isManager(entry.get())) {
             // Check again, because another manager may have become unreachable during the drain.
             Quorum.awaitQuorumWithout(context, address.label(), id.get());

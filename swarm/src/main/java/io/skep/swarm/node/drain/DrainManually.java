@@ -27,7 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  * @param onUnschedulable whether unschedulable tasks are {@link #REFUSED} or {@link #ACCEPTED}
  */
-public record DrainManually(Address address, String surge, @JsonProperty("homeless") String onUnschedulable) implements Step {
+public record DrainManually(
+        Address address,
+        String surge,
+        @JsonProperty("homeless") String onUnschedulable) implements Step {
 
     static final String REFUSED = "refused";
     static final String ACCEPTED = "accepted";
@@ -59,24 +62,33 @@ public record DrainManually(Address address, String surge, @JsonProperty("homele
         List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
         Optional<String> noOtherNode = DrainOperations.noOtherNodeReason(nodes, List.of(id));
         if (noOtherNode.isPresent() && onUnschedulable.equals(REFUSED)) {
-            throw new ConvergenceException(address.label() + " was not drained: " + noOtherNode.get(), TaskEvacuation.REFUSED);
+            throw new ConvergenceException(
+                    address.label() + " was not drained: " + noOtherNode.get(), TaskEvacuation.REFUSED);
         }
         List<String> losses = TaskEvacuation.losses(context, id);
         if (!losses.isEmpty() && onUnschedulable.equals(REFUSED)) {
             throw new ConvergenceException(
-                    address.label() + " was not drained: " + String.join("; ", losses) + ". " + TaskEvacuation.LOSS_ADVICE,
+                    address.label() + " was not drained: " + String.join("; ", losses) + ". "
+                            + TaskEvacuation.LOSS_ADVICE,
                     TaskEvacuation.REFUSED);
         }
-        losses.forEach(loss -> context.progress("warning: " + loss + ". Run `docker service update --force` to start them again"));
-        List<ReplicaStatus> unschedulable = new TaskEvacuation(address, surge, DrainReason.DRAIN).evacuate(context, id, snapshot);
+        losses.forEach(loss ->
+                context.progress("warning: " + loss + ". Run `docker service update --force` to start them again"));
+        List<ReplicaStatus> unschedulable =
+                new TaskEvacuation(address, surge, DrainReason.DRAIN).evacuate(context, id, snapshot);
         if (!unschedulable.isEmpty() && onUnschedulable.equals(REFUSED)) {
             TaskEvacuation.setAvailability(context, id, snapshot.availability());
             throw new ConvergenceException(
-                    address.label() + " was restored to its previous availability, because no other node can run its tasks: " + unschedulable.stream().map(each -> "service " + each.describe()).collect(Collectors.joining(", ")) + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
+                    address.label()
+                            + " was restored to its previous availability, because no other node can run its tasks: "
+                            + unschedulable.stream()
+                                    .map(each -> "service " + each.describe())
+                                    .collect(Collectors.joining(", "))
+                            + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
                     TaskEvacuation.REFUSED);
         }
-        unschedulable.forEach(
-                each -> context.progress("warning: service " + each.describe() + " while " + address.label() + " is drained"));
+        unschedulable.forEach(each ->
+                context.progress("warning: service " + each.describe() + " while " + address.label() + " is drained"));
         return PreDrainSnapshot.cleared().overlaidWith(ManualDrain.at(context.now()));
     }
 }

@@ -70,18 +70,20 @@ public record DrainNode(Address address) implements Step {
                         && manager.list(ApiPath.to("/nodes")).size() == 1)) {
             return false;
         }
-        manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Availability", "drain"));
+        manager.updateSpec(
+                NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Availability", "drain"));
         return true;
     }
 
-    private static Optional<Boolean> pollIdle(EngineApi manager, String id) throws RemoteException, InterruptedException {
+    private static Optional<Boolean> pollIdle(EngineApi manager, String id)
+            throws RemoteException, InterruptedException {
         Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
         if (entry.isEmpty() || NodeDocument.state(entry.get()).equals("down")) {
             return Optional.of(true);
         }
         boolean busy = manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))).stream()
-                .anyMatch(
-                        task -> !INACTIVE_TASK_STATES.contains(task.path("Status").path("State").asString("")));
+                .anyMatch(task -> !INACTIVE_TASK_STATES.contains(
+                        task.path("Status").path("State").asString("")));
         return busy ? Optional.empty() : Optional.of(true);
     }
 }

@@ -41,9 +41,11 @@ public record DrainOperations(
     }
 
     /** Reads the swarm to assess draining these hosts. Fails if no manager responds. */
-    public static DrainOperations of(ReadContext context, Collection<Address> hosts) throws RemoteException, InterruptedException {
+    public static DrainOperations of(ReadContext context, Collection<Address> hosts)
+            throws RemoteException, InterruptedException {
         EngineReader manager = switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() -> throw new UserError("There is no swarm, so there is no node to drain.");
+            case Managers.SearchResult.NoSwarm() ->
+                throw new UserError("There is no swarm, so there is no node to drain.");
             case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
@@ -60,7 +62,8 @@ public record DrainOperations(
         List<String> refusals = noOtherNodeReason(nodes, selected.values())
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
-                        .flatMap(service -> service.refusal(remaining).or(() -> service.loss(selected.values())).stream())
+                        .flatMap(service ->
+                                service.refusal(remaining).or(() -> service.loss(selected.values())).stream())
                         .toList());
         return new DrainOperations(
                 nodes,
@@ -82,7 +85,8 @@ public record DrainOperations(
      */
     public List<Address> nodesToChange(String availability, ReadContext context) {
         return selected.entrySet().stream()
-                .filter(each -> PreDrainSnapshot.fromOutputs(context.outputs(each.getKey())).isPresent()
+                .filter(each -> PreDrainSnapshot.fromOutputs(context.outputs(each.getKey()))
+                                .isPresent()
                         || nodes.stream()
                                 .filter(node -> node.path("ID").asString("").equals(each.getValue()))
                                 .noneMatch(node -> node.path("Spec")

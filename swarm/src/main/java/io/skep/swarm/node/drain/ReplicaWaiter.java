@@ -38,19 +38,24 @@ final class ReplicaWaiter {
      *
      * @param timeoutMessage the timeout message, which says what did not happen and names the host
      */
-    List<ReplicaStatus> awaitAll(String timeoutMessage, Predicate<ReplicaStatus> condition) throws RemoteException, InterruptedException {
+    List<ReplicaStatus> awaitAll(String timeoutMessage, Predicate<ReplicaStatus> condition)
+            throws RemoteException, InterruptedException {
         try {
             return context.poll(TIMEOUT, timeoutMessage, () -> poll(condition));
         } catch (RemoteException e) {
-            throw e.retryable() ? new RemoteException(ErrorText.of(e) + describePending() + drainReason.timeoutAdvice(), false, e) : e;
+            throw e.retryable()
+                    ? new RemoteException(ErrorText.of(e) + describePending() + drainReason.timeoutAdvice(), false, e)
+                    : e;
         }
     }
 
-    private Optional<List<ReplicaStatus>> poll(Predicate<ReplicaStatus> condition) throws RemoteException, InterruptedException {
-        List<ReplicaStatus> pending = readStatuses(context).stream().filter(condition.negate()).toList();
+    private Optional<List<ReplicaStatus>> poll(Predicate<ReplicaStatus> condition)
+            throws RemoteException, InterruptedException {
+        List<ReplicaStatus> pending =
+                readStatuses(context).stream().filter(condition.negate()).toList();
         lastPending = pending;
-        boolean unschedulable =
-                !pending.isEmpty() && pending.stream().allMatch(each -> each.schedulingError().isPresent());
+        boolean unschedulable = !pending.isEmpty()
+                && pending.stream().allMatch(each -> each.schedulingError().isPresent());
         Instant now = context.now();
         unschedulableSince = unschedulable ? Optional.of(unschedulableSince.orElse(now)) : Optional.empty();
         boolean gracePeriodOver = unschedulableSince

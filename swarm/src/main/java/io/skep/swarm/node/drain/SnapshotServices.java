@@ -58,14 +58,15 @@ public record SnapshotServices(Address address) implements Step {
                         .filter(earlier -> !earlier.availability().equals(availability))
                         .isPresent();
         if (leftDrained) {
-            context.progress(address.label() + " was left drained by an earlier run. Services must return to their status before that drain");
+            context.progress(address.label()
+                    + " was left drained by an earlier run. Services must return to their status before that drain");
             return Entries.NONE;
         }
         List<ReplicaStatus> services = Managers.execute(context, manager -> ReplicaStatus.of(manager, context));
         services.stream()
                 .filter(ReplicaStatus::isDegraded)
-                .forEach(each ->
-                        context.progress("warning: service " + each.describe() + " even before " + address.label() + " is drained"));
+                .forEach(each -> context.progress(
+                        "warning: service " + each.describe() + " even before " + address.label() + " is drained"));
         return PreDrainSnapshot.of(
                         id.get(),
                         availability,
@@ -79,22 +80,27 @@ public record SnapshotServices(Address address) implements Step {
      * Returns the IDs of services with a task on the node that should run but does not, or that is waiting to be
      * restarted. This is the only way to detect degraded global services.
      */
-    private SortedSet<String> degradedServicesOn(ApplyContext context, String id) throws RemoteException, InterruptedException {
+    private SortedSet<String> degradedServicesOn(ApplyContext context, String id)
+            throws RemoteException, InterruptedException {
         TreeSet<String> services = new TreeSet<>();
-        List<ObjectNode> tasks =
-                Managers.execute(context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
+        List<ObjectNode> tasks = Managers.execute(
+                context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
         for (ObjectNode task : tasks) {
-            if (ACTIVE_DESIRED_STATES.contains(task.path("DesiredState").asString("")) && !ReplicaStatus.isRunning(task)) {
+            if (ACTIVE_DESIRED_STATES.contains(task.path("DesiredState").asString(""))
+                    && !ReplicaStatus.isRunning(task)) {
                 String service = task.path("ServiceID").asString("");
                 if (services.add(service)) {
-                    context.progress("warning: a task of " + describeService(context, service) + " on " + address.label() + " is " + ReplicaStatus.describe(task) + " even before the node is drained");
+                    context.progress(
+                            "warning: a task of " + describeService(context, service) + " on " + address.label()
+                                    + " is " + ReplicaStatus.describe(task) + " even before the node is drained");
                 }
             }
         }
         return services;
     }
 
-    private static String describeService(ApplyContext context, String service) throws RemoteException, InterruptedException {
+    private static String describeService(ApplyContext context, String service)
+            throws RemoteException, InterruptedException {
         return Managers.execute(context, manager -> manager.find(ApiPath.to("/services", service)))
                 .map(found -> "service " + found.path("Spec").path("Name").asString(service))
                 .orElse("service " + service);

@@ -75,9 +75,11 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
         Managers.execute(context, manager -> {
             if (manager.find(path).isPresent()) {
                 manager.updateSpec(path, ApiPath.to("/services", service.id(), "update"), spec -> {
-                    ObjectNode replicated = DocumentWriter.getOrCreateObject(DocumentWriter.getOrCreateObject(spec, "Mode"), "Replicated");
+                    ObjectNode replicated = DocumentWriter.getOrCreateObject(
+                            DocumentWriter.getOrCreateObject(spec, "Mode"), "Replicated");
                     long current = replicated.path("Replicas").asLong(0);
-                    return withReplicas(spec, replicated, update.apply(current, DocumentWriter.getOrCreateObject(spec, "Labels")));
+                    return withReplicas(
+                            spec, replicated, update.apply(current, DocumentWriter.getOrCreateObject(spec, "Labels")));
                 });
             }
             return true;

@@ -29,12 +29,15 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
             "Change the restart policy and apply that first, or accept the loss with `skep drain -force HOST`";
 
     /** Drains the node, and returns the services whose tasks cannot be scheduled on another node. */
-    List<ReplicaStatus> evacuate(ApplyContext context, String nodeId, PreDrainSnapshot snapshot) throws RemoteException, InterruptedException {
+    List<ReplicaStatus> evacuate(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
+            throws RemoteException, InterruptedException {
         leftoverSurge(context, nodeId).scaleDown(context);
-        List<ReplicaStatus> servicesOnNode = Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
-                .filter(each -> each.runningOn(nodeId) > 0)
-                .toList();
-        Surge extraTasks = new Surge(nodeId, servicesOnNode.stream().filter(this::maySurge).toList());
+        List<ReplicaStatus> servicesOnNode =
+                Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                        .filter(each -> each.runningOn(nodeId) > 0)
+                        .toList();
+        Surge extraTasks =
+                new Surge(nodeId, servicesOnNode.stream().filter(this::maySurge).toList());
         if (!extraTasks.services().isEmpty()) {
             startSurge(context, nodeId, extraTasks, snapshot);
         }
@@ -43,7 +46,8 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
         return new ReplicaWaiter(context, drainReason)
                 .awaitAll(
                         address.label() + ": the node's tasks did not move to other nodes",
-                        status -> status.runningOn(nodeId) == 0 && status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
+                        status -> status.runningOn(nodeId) == 0
+                                && status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
     }
 
     /** Returns a message for each service that would permanently lose tasks if the node were drained. */
@@ -61,7 +65,8 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
         return new Surge(nodeId, labeled);
     }
 
-    static void setAvailability(ApplyContext context, String nodeId, String availability) throws RemoteException, InterruptedException {
+    static void setAvailability(ApplyContext context, String nodeId, String availability)
+            throws RemoteException, InterruptedException {
         Managers.execute(
                 context,
                 manager -> manager.updateSpec(
@@ -80,14 +85,16 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
                 };
     }
 
-    private void startSurge(ApplyContext context, String nodeId, Surge extraTasks, PreDrainSnapshot snapshot) throws RemoteException, InterruptedException {
+    private void startSurge(ApplyContext context, String nodeId, Surge extraTasks, PreDrainSnapshot snapshot)
+            throws RemoteException, InterruptedException {
         setAvailability(context, nodeId, "pause");
         extraTasks.scaleUp(context);
         try {
             List<ReplicaStatus> unschedulable = new ReplicaWaiter(context, drainReason)
                     .awaitAll(
                             address.label() + ": the replacements for the node's tasks did not start",
-                            status -> !extraTasks.includes(status) || status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
+                            status -> !extraTasks.includes(status)
+                                    || status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
             if (!unschedulable.isEmpty()) {
                 throw refusal(unschedulable.getFirst());
             }
@@ -99,7 +106,10 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
     }
 
     private RemoteException refusal(ReplicaStatus service) {
-        String message = address.label() + " was not drained: service " + service.name() + " starts new tasks first, but no other node can run an extra task" + service.schedulingError().map(reason -> " (" + reason + ")").orElse("") + drainReason.capacityAdvice();
+        String message = address.label() + " was not drained: service " + service.name()
+                + " starts new tasks first, but no other node can run an extra task"
+                + service.schedulingError().map(reason -> " (" + reason + ")").orElse("")
+                + drainReason.capacityAdvice();
         return switch (drainReason) {
             case ENGINE -> new RemoteException(message, false);
             case DRAIN -> new ConvergenceException(message, REFUSED);

@@ -30,7 +30,8 @@ final class AddressRedirect {
     static void removeAll(Connection host) throws RemoteException, InterruptedException {
         for (String tool : List.of("iptables", "ip6tables")) {
             // If the kernel or the system has no such table, there is no rule to remove.
-            for (Command delete : deleteCommands(tool, host.look(listCommand(tool)).stdout())) {
+            for (Command delete :
+                    deleteCommands(tool, host.look(listCommand(tool)).stdout())) {
                 if (!host.run(delete).isSuccess()) {
                     throw new RemoteException("could not remove an iptables rule: " + delete.line(), true);
                 }
@@ -95,7 +96,8 @@ final class AddressRedirect {
     private static void requireAdded(boolean added, StaleAddress stale) throws RemoteException {
         if (!added) {
             throw new RemoteException(
-                    "iptables could not redirect " + stale.advertised() + " to the manager's current address " + stale.current() + ". The host cannot join without this redirect",
+                    "iptables could not redirect " + stale.advertised() + " to the manager's current address "
+                            + stale.current() + ". The host cannot join without this redirect",
                     false);
         }
     }

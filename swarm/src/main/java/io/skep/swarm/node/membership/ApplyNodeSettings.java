@@ -22,7 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param removedLabels the labels to remove
  */
-public record ApplyNodeSettings(Address address, Entries spec, @JsonProperty("dropped") Entries removedLabels) implements Step {
+public record ApplyNodeSettings(
+        Address address,
+        Entries spec,
+        @JsonProperty("dropped") Entries removedLabels) implements Step {
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
 
@@ -43,11 +46,15 @@ public record ApplyNodeSettings(Address address, Entries spec, @JsonProperty("dr
         Managers.execute(
                 context,
                 manager -> manager.updateSpec(
-                        NodeDocument.path(id), NodeDocument.updatePath(id), current -> patch(current, desired, removedLabels)));
+                        NodeDocument.path(id),
+                        NodeDocument.updatePath(id),
+                        current -> patch(current, desired, removedLabels)));
         return context.poll(
                 READY_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
-                () -> outputsIfReady(Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))), desired)
+                () -> outputsIfReady(
+                                Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))),
+                                desired)
                         .map(outputs -> outputs.overlaidWith(ManualDrain.clearIfSet(context.outputs(address)))));
     }
 
@@ -66,8 +73,9 @@ public record ApplyNodeSettings(Address address, Entries spec, @JsonProperty("dr
     }
 
     private static Optional<Entries> outputsIfReady(ObjectNode entry, Entries desired) {
-        boolean manager =
-                Values.textOf(desired, "role").filter(NodeDocument.MANAGER::equals).isPresent();
+        boolean manager = Values.textOf(desired, "role")
+                .filter(NodeDocument.MANAGER::equals)
+                .isPresent();
         return Optional.of(entry)
                 .filter(node -> NodeDocument.state(node).equals("ready"))
                 .filter(node -> !manager || NodeDocument.isReachable(node))

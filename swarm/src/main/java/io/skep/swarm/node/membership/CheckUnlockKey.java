@@ -42,7 +42,10 @@ public record CheckUnlockKey(Address address) implements Step {
             return Entries.NONE;
         }
         throw new RemoteException(
-                address.label() + " was not changed: it is the only manager and would be locked after a restart, and " + Autolock.KEY_VARIABLE + (userKey.isEmpty() ? " is not set" : " is not the swarm's key") + ". Run `docker swarm unlock-key -q` on the host and store the key safely. Then set " + Autolock.KEY_VARIABLE + " to the key and run `skep apply`",
+                address.label() + " was not changed: it is the only manager and would be locked after a restart, and "
+                        + Autolock.KEY_VARIABLE + (userKey.isEmpty() ? " is not set" : " is not the swarm's key")
+                        + ". Run `docker swarm unlock-key -q` on the host and store the key safely. Then set "
+                        + Autolock.KEY_VARIABLE + " to the key and run `skep apply`",
                 false);
     }
 }

@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param swarmFate {@link #SWARM_STAYS} or {@link #SWARM_ENDS}. Only if the swarm ends does the step accept the last
  *     manager, which then leaves without being demoted.
  */
-public record DemoteNode(Address address, @JsonProperty("swarm") String swarmFate) implements Step {
+public record DemoteNode(
+        Address address, @JsonProperty("swarm") String swarmFate) implements Step {
 
     /** The plan keeps the swarm. */
     public static final String SWARM_STAYS = "stays";
@@ -59,7 +60,9 @@ public record DemoteNode(Address address, @JsonProperty("swarm") String swarmFat
             Managers.execute(
                     context,
                     manager -> manager.updateSpec(
-                            NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", "worker")));
+                            NodeDocument.path(id),
+                            NodeDocument.updatePath(id),
+                            current -> current.put("Role", "worker")));
         }
         return context.poll(
                 DEMOTION_TIMEOUT,
@@ -72,7 +75,8 @@ public record DemoteNode(Address address, @JsonProperty("swarm") String swarmFat
     private Entries handleLastManager(ApplyContext context) throws RemoteException {
         if (swarmFate.equals(SWARM_STAYS)) {
             throw new RemoteException(
-                    "Cannot demote " + address.label() + ": it is the only manager of the swarm. Add another manager first",
+                    "Cannot demote " + address.label()
+                            + ": it is the only manager of the swarm. Add another manager first",
                     false);
         }
         context.progress(address.label() + " is the last manager. The swarm is dissolved when it leaves");
@@ -81,6 +85,8 @@ public record DemoteNode(Address address, @JsonProperty("swarm") String swarmFat
 
     private static Optional<Entries> outputsIfDemoted(ObjectNode entry) {
         boolean stillManager = entry.has("ManagerStatus") || NodeDocument.isManager(entry);
-        return stillManager ? Optional.empty() : Optional.of(NodeDocument.outputs(entry).with("role", Values.text("worker")));
+        return stillManager
+                ? Optional.empty()
+                : Optional.of(NodeDocument.outputs(entry).with("role", Values.text("worker")));
     }
 }

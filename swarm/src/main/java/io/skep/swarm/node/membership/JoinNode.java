@@ -56,7 +56,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
         }
         List<StaleAddress> staleAddresses = before.isInactive() ? StaleAddress.findAll(context) : List.of();
         for (StaleAddress stale : staleAddresses) {
-            context.progress(stale.node().label() + " advertises its previous address " + stale.advertised() + ". Redirecting " + address.label() + " to " + stale.current());
+            context.progress(stale.node().label() + " advertises its previous address " + stale.advertised()
+                    + ". Redirecting " + address.label() + " to " + stale.current());
             AddressRedirect.add(context.connect(address.as("host")), stale);
         }
         if (before.isInactive()) {
@@ -66,8 +67,10 @@ public record JoinNode(Address address, Entries spec) implements Step {
                 JOIN_TIMEOUT,
                 address.label() + ": the host did not become a member of the swarm",
                 () -> nodeIdIfJoined(Membership.of(engine)));
-        Entries outputs =
-                context.poll(JOIN_TIMEOUT, address.label() + ": the managers did not report the node as ready", () -> outputsIfReady(context, id));
+        Entries outputs = context.poll(
+                JOIN_TIMEOUT,
+                address.label() + ": the managers did not report the node as ready",
+                () -> outputsIfReady(context, id));
         // Another joining node may have removed the redirects from all hosts before this one was added.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
             AddressRedirect.removeAll(context.connect(address.as("host")));
@@ -103,8 +106,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         }
         if (membership.isLocked() && NodeDocument.storedId(context, address).isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it",
-                    false);
+                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it", false);
         }
         String id = membership.nodeId();
         boolean known = !id.isEmpty()
@@ -122,7 +124,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
         throw new RemoteException(
-                engine.host() + ": " + problem + " (" + membership.state() + detail + "). Run `docker swarm leave --force` on the host, then run `skep apply` again",
+                engine.host() + ": " + problem + " (" + membership.state() + detail
+                        + "). Run `docker swarm leave --force` on the host, then run `skep apply` again",
                 false);
     }
 
@@ -136,14 +139,14 @@ public record JoinNode(Address address, Entries spec) implements Step {
     private Optional<String> nodeIdIfJoined(Membership membership) throws RemoteException {
         if (membership.state().equals("error") || membership.state().equals("locked")) {
             throw new RemoteException(
-                    address.label() + ": joining the swarm failed (" + membership.state() + "): "
-                            + membership.error(),
+                    address.label() + ": joining the swarm failed (" + membership.state() + "): " + membership.error(),
                     false);
         }
         return Optional.of(membership.nodeId()).filter(id -> membership.isActive() && !id.isEmpty());
     }
 
-    private Optional<Entries> outputsIfReady(ApplyContext context, String id) throws RemoteException, InterruptedException {
+    private Optional<Entries> outputsIfReady(ApplyContext context, String id)
+            throws RemoteException, InterruptedException {
         Optional<ObjectNode> entry = Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)));
         return entry.filter(node -> NodeDocument.state(node).equals("ready"))
                 .filter(node -> !NodeDocument.isManager(node) || NodeDocument.isReachable(node))

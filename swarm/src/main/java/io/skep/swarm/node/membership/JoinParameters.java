@@ -57,7 +57,9 @@ record JoinParameters(JoinToken token, List<String> managers) {
         String expected = Cluster.caDigest(context).orElseGet(() -> Cluster.digest(root));
         if (!token.digest().equals(expected) || !Cluster.digest(root).equals(expected)) {
             throw new RemoteException(
-                    manager.host() + ": the join token belongs to another certificate authority (" + token.digest() + ") than the swarm's (" + expected + "). The CA may have just been rotated. Run `skep plan` again to read the new one",
+                    manager.host() + ": the join token belongs to another certificate authority (" + token.digest()
+                            + ") than the swarm's (" + expected
+                            + "). The CA may have just been rotated. Run `skep plan` again to read the new one",
                     false);
         }
     }

@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param swarmFate whether the swarm stays or ends, as in {@link DemoteNode}
  */
-public record LeaveSwarm(Address address, @JsonProperty("swarm") String swarmFate) implements Step {
+public record LeaveSwarm(
+        Address address, @JsonProperty("swarm") String swarmFate) implements Step {
 
     private static final Duration DEMOTION_TIMEOUT = Duration.ofSeconds(60);
 
@@ -50,7 +51,8 @@ public record LeaveSwarm(Address address, @JsonProperty("swarm") String swarmFat
         }
         Optional<String> storedId = NodeDocument.storedId(context, address);
         boolean idDiffers = storedId.filter(before.get().nodeId()::equals).isEmpty();
-        boolean mayBeSameNode = before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context, storedId.get());
+        boolean mayBeSameNode =
+                before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context, storedId.get());
         if (idDiffers && !mayBeSameNode) {
             context.progress(address.label() + " is now a different node, so it is left unchanged");
             return Entries.NONE;
@@ -75,7 +77,8 @@ public record LeaveSwarm(Address address, @JsonProperty("swarm") String swarmFat
      * Returns whether the managers have lost contact with the node, in which case a host that cannot report its node ID
      * may be that node.
      */
-    private static boolean isOutOfContact(ApplyContext context, String id) throws RemoteException, InterruptedException {
+    private static boolean isOutOfContact(ApplyContext context, String id)
+            throws RemoteException, InterruptedException {
         return Managers.find(context) instanceof Managers.SearchResult.NoSwarm
                 || Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
                         .filter(entry -> NodeDocument.state(entry).equals("ready"))
@@ -92,7 +95,8 @@ public record LeaveSwarm(Address address, @JsonProperty("swarm") String swarmFat
                 .isPresent();
     }
 
-    private void checkLastManagerMayLeave(ApplyContext context, EngineApi engine, String id) throws RemoteException, InterruptedException {
+    private void checkLastManagerMayLeave(ApplyContext context, EngineApi engine, String id)
+            throws RemoteException, InterruptedException {
         Quorum quorum = Quorum.of(engine.list(ApiPath.to("/nodes")), id);
         if (swarmFate.equals(DemoteNode.SWARM_STAYS) || quorum.remaining() > 0) {
             throw new RemoteException(
@@ -106,7 +110,8 @@ public record LeaveSwarm(Address address, @JsonProperty("swarm") String swarmFat
         }
         if (!unmanaged.isEmpty()) {
             throw new RemoteException(
-                    "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: " + String.join(", ", unmanaged) + ". Remove them first with `docker service rm`",
+                    "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: "
+                            + String.join(", ", unmanaged) + ". Remove them first with `docker service rm`",
                     false);
         }
     }

@@ -26,7 +26,8 @@ public final class OverlayProbe {
     /**
      * Prints the addresses in the ingress namespace. The node's own address comes before the virtual IPs of services.
      */
-    public static final Command SHOW_ADDRESSES = Command.readOnly("nsenter", NAMESPACE, "ip", "-4", "-o", "addr", "show", "eth0");
+    public static final Command SHOW_ADDRESSES =
+            Command.readOnly("nsenter", NAMESPACE, "ip", "-4", "-o", "addr", "show", "eth0");
 
     private OverlayProbe() {}
 
@@ -57,7 +58,10 @@ public final class OverlayProbe {
         for (Address peer : peers(context, node)) {
             Optional<String> address = addressOf(context, peer);
             if (address.isPresent()) {
-                if (context.connectReadOnly(node.as("host")).look(connectCommand(address.get())).stderr().contains("refused")) {
+                if (context.connectReadOnly(node.as("host"))
+                        .look(connectCommand(address.get()))
+                        .stderr()
+                        .contains("refused")) {
                     return Outcome.CONNECTED;
                 }
                 outcome = Outcome.DISCONNECTED;
@@ -66,7 +70,8 @@ public final class OverlayProbe {
         return outcome;
     }
 
-    private static List<Address> peers(ApplyContext context, Address node) throws RemoteException, InterruptedException {
+    private static List<Address> peers(ApplyContext context, Address node)
+            throws RemoteException, InterruptedException {
         Set<String> readyIds = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes"))).stream()
                 .filter(each -> each.path("Status").path("State").asString("").equals("ready"))
                 .map(each -> each.path("ID").asString(""))
@@ -82,7 +87,9 @@ public final class OverlayProbe {
 
     private static Optional<String> addressOf(ApplyContext context, Address node) throws InterruptedException {
         try {
-            return INET.matcher(context.connectReadOnly(node.as("host")).look(SHOW_ADDRESSES).stdout())
+            return INET.matcher(context.connectReadOnly(node.as("host"))
+                            .look(SHOW_ADDRESSES)
+                            .stdout())
                     .results()
                     .map(match -> match.group(1))
                     .findFirst();

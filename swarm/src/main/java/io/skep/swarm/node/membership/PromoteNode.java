@@ -35,7 +35,9 @@ public record PromoteNode(Address address) implements Step {
                         true);
             }
             return manager.updateSpec(
-                    NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", NodeDocument.MANAGER));
+                    NodeDocument.path(id),
+                    NodeDocument.updatePath(id),
+                    current -> current.put("Role", NodeDocument.MANAGER));
         });
         return context.poll(
                 PROMOTION_TIMEOUT,

@@ -46,10 +46,12 @@ public record RemoveBrokenJoin(Address address) implements Step {
         String currentNodeId = context.observed(address.as("host")) instanceof Observed.Absent
                 ? ""
                 : Membership.of(HostEngines.reader(context, address)).nodeId();
-        return Managers.execute(context, manager -> removeEntries(manager, findOrphans(manager, context, address, currentNodeId)));
+        return Managers.execute(
+                context, manager -> removeEntries(manager, findOrphans(manager, context, address, currentNodeId)));
     }
 
-    private Entries removeEntries(EngineApi manager, List<ObjectNode> orphans) throws RemoteException, InterruptedException {
+    private Entries removeEntries(EngineApi manager, List<ObjectNode> orphans)
+            throws RemoteException, InterruptedException {
         if (!orphans.stream().map(NodeDocument::state).allMatch("down"::equals)) {
             throw new RemoteException(
                     "the managers do not know yet whether a previous node of " + address.label() + " is down", true);
@@ -59,7 +61,8 @@ public record RemoveBrokenJoin(Address address) implements Step {
             if (NodeDocument.isManager(entry)) {
                 // A Raft member must be demoted before it is removed. This one is down, so the quorum does not depend
                 // on it.
-                manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", "worker"));
+                manager.updateSpec(
+                        NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", "worker"));
             }
             manager.delete(NodeDocument.path(id).with("force", "true"));
         }
@@ -72,14 +75,15 @@ public record RemoveBrokenJoin(Address address) implements Step {
      *
      * @param currentNodeId the host's current node ID; empty if the host is not a node
      */
-    public static List<ObjectNode> findOrphans(EngineReader manager, ReadContext context, Address node, String currentNodeId)
+    public static List<ObjectNode> findOrphans(
+            EngineReader manager, ReadContext context, Address node, String currentNodeId)
             throws RemoteException, InterruptedException {
         String host = Values.textOf(context.outputs(node.as("host")), "name").orElseGet(() -> node.label());
         Set<String> knownIds = new TreeSet<>(Set.of(currentNodeId));
         context.outputs("node").forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(knownIds::add));
         return manager.list(ApiPath.to("/nodes")).stream()
-                .filter(entry ->
-                        isOrphanOf(entry, host) && !knownIds.contains(entry.path("ID").asString("")))
+                .filter(entry -> isOrphanOf(entry, host)
+                        && !knownIds.contains(entry.path("ID").asString("")))
                 .toList();
     }
 

@@ -42,7 +42,8 @@ public record RenewAddresses(Address address) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         for (StaleAddress stale : StaleAddress.findAll(context)) {
-            context.progress(stale.node().label() + " advertises " + stale.advertised() + ", but its address is " + stale.current());
+            context.progress(stale.node().label() + " advertises " + stale.advertised() + ", but its address is "
+                    + stale.current());
             renew(context, stale);
         }
         removeRedirects(context);
@@ -66,7 +67,10 @@ public record RenewAddresses(Address address) implements Step {
         requireQuorum(standIn, stale, id);
         setRole(standIn, id, "worker");
         await(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.has("ManagerStatus")));
-        await(context, stale.node(), () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.manager()));
+        await(
+                context,
+                stale.node(),
+                () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.manager()));
         setRole(standIn, id, NodeDocument.MANAGER);
         await(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeDocument::isReachable));
         if (promoteStandIn) {
@@ -79,12 +83,14 @@ public record RenewAddresses(Address address) implements Step {
             throws RemoteException, InterruptedException {
         if (!Quorum.of(standIn.list(ApiPath.to("/nodes")), id).hasQuorum()) {
             throw new RemoteException(
-                    "Cannot demote and promote " + stale.node().label() + " to update its address: the other managers have no quorum without it. Bring them back online first",
+                    "Cannot demote and promote " + stale.node().label()
+                            + " to update its address: the other managers have no quorum without it. Bring them back online first",
                     false);
         }
     }
 
-    private static void setRole(EngineApi manager, String id, String role) throws RemoteException, InterruptedException {
+    private static void setRole(EngineApi manager, String id, String role)
+            throws RemoteException, InterruptedException {
         manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", role));
     }
 
@@ -93,7 +99,8 @@ public record RenewAddresses(Address address) implements Step {
         return Optional.of(manager.getObject(NodeDocument.path(id))).filter(condition);
     }
 
-    private static <T> void await(ApplyContext context, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
+    private static <T> void await(
+            ApplyContext context, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
             throws RemoteException, InterruptedException {
         context.poll(ROLE_CHANGE_TIMEOUT, node.label() + ": the node did not change its role", probe);
     }
@@ -107,7 +114,8 @@ public record RenewAddresses(Address address) implements Step {
             try {
                 AddressRedirect.removeAll(context.connect(host));
             } catch (RemoteException e) {
-                context.progress(host.label() + ": an iptables redirect for a manager's previous address may remain: " + ErrorText.of(e));
+                context.progress(host.label() + ": an iptables redirect for a manager's previous address may remain: "
+                        + ErrorText.of(e));
             }
         }
     }

@@ -25,7 +25,8 @@ public record RotateJoinTokens(Address address) implements Step {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ApiPath update =
                 ApiPath.to("/swarm/update").with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
-        Managers.execute(context, manager -> manager.updateSpec(ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true));
+        Managers.execute(
+                context, manager -> manager.updateSpec(ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true));
         return Entries.NONE;
     }
 }

@@ -33,7 +33,9 @@ public record StaleAddress(Address node, String advertised, String port, String 
      */
     public static Optional<String> of(JsonNode entry, Membership membership) {
         String advertised = host(raftAddress(entry));
-        boolean comparable = !advertised.isEmpty() && membership.isActive() && !membership.address().isEmpty();
+        boolean comparable = !advertised.isEmpty()
+                && membership.isActive()
+                && !membership.address().isEmpty();
         return comparable && !advertised.equals(membership.address()) ? Optional.of(advertised) : Optional.empty();
     }
 
@@ -57,7 +59,8 @@ public record StaleAddress(Address node, String advertised, String port, String 
             if (NodeDocument.id(node.getValue()).filter(id::equals).isPresent()) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));
                 return of(entry, membership)
-                        .map(advertised -> new StaleAddress(node.getKey(), advertised, port(raftAddress(entry)), membership.address()));
+                        .map(advertised -> new StaleAddress(
+                                node.getKey(), advertised, port(raftAddress(entry)), membership.address()));
             }
         }
         return Optional.empty();

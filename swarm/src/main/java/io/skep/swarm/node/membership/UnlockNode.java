@@ -65,7 +65,11 @@ public record UnlockNode(Address address) implements Step {
         Optional<EngineError> rejection = tryUnlock(engine, Autolock.fetchKey(context));
         if (rejection.isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the swarm's unlock key was rejected (" + rejection.get().engineMessage() + "). The key was rotated while the node was down. Set " + Autolock.KEY_VARIABLE + " to the previous key and run `skep apply`. To make the node leave and rejoin instead, run:" + " skep apply -replace='" + address + "'",
+                    address.label() + ": the swarm's unlock key was rejected ("
+                            + rejection.get().engineMessage() + "). The key was rotated while the node was down. Set "
+                            + Autolock.KEY_VARIABLE
+                            + " to the previous key and run `skep apply`. To make the node leave and rejoin instead, run:"
+                            + " skep apply -replace='" + address + "'",
                     false,
                     rejection.get());
         }
@@ -78,7 +82,9 @@ public record UnlockNode(Address address) implements Step {
             engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key));
             return Optional.empty();
         } catch (EngineError rejection) {
-            return rejection.retryable() || Membership.of(engine).isActive() ? Optional.empty() : Optional.of(rejection);
+            return rejection.retryable() || Membership.of(engine).isActive()
+                    ? Optional.empty()
+                    : Optional.of(rejection);
         }
     }
 }

@@ -5,7 +5,8 @@ public enum DrainReason {
     /** An apply changes the node's engine, and the node accepts tasks again afterward. */
     ENGINE(
             ". The upgrade has stopped. Fix the problem, or revert the change in the topology, then run `skep apply`",
-            ". The upgrade has stopped. Add capacity for an extra task, or set upgrade { surge = \"none\" } in the swarm" + " block, then run `skep apply`"),
+            ". The upgrade has stopped. Add capacity for an extra task, or set upgrade { surge = \"none\" } in the swarm"
+                    + " block, then run `skep apply`"),
     /** The user requested the drain. */
     DRAIN(
             ". Fix the problem and run `skep drain` again, or run `skep activate` to put the node back in service",

@@ -37,7 +37,8 @@ public final class EngineOutage {
     /** The observed attribute of a running host that lists the settings whose change makes its driver reboot it. */
     private static final String RESTARTED_BY = "restarted_by";
 
-    private static final String RESTART_DESCRIPTION = "which restarts (the node is drained first and checked afterward)";
+    private static final String RESTART_DESCRIPTION =
+            "which restarts (the node is drained first and checked afterward)";
 
     private EngineOutage() {}
 

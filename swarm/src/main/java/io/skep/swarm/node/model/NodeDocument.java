@@ -1,8 +1,5 @@
 package io.skep.swarm.node.model;
 
-import static io.skep.plans.schema.Attribute.defaulted;
-import static io.skep.plans.schema.Attribute.optional;
-import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -14,9 +11,7 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
@@ -24,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 /** Converts the Engine API's node object to the node resource's attributes and outputs. Has no side effects. */
 public final class NodeDocument {
     public static final String MANAGER = "manager";
-
 
     public static final String JOINED = "joined";
     public static final String LOCKED = "locked";
@@ -53,7 +47,8 @@ public final class NodeDocument {
     /** Returns a node's ID from the state, or throws an error that names the node. */
     public static String requiredId(ReadContext context, Address node) throws RemoteException {
         return storedId(context, node)
-                .orElseThrow(() -> new RemoteException(ObjectNames.displayName(node) + ": the node ID is not known yet", false));
+                .orElseThrow(() ->
+                        new RemoteException(ObjectNames.displayName(node) + ": the node ID is not known yet", false));
     }
 
     /** Returns the API path of the node. */
@@ -95,7 +90,8 @@ public final class NodeDocument {
 
     /** Returns the keys of the labels that are in neither the desired nor the stored spec. */
     private static List<String> unmanagedLabels(JsonNode labels, RefreshTarget target) {
-        TreeSet<String> keys = new TreeSet<>(OwnerLabels.userLabels(labels).entries().keySet());
+        TreeSet<String> keys =
+                new TreeSet<>(OwnerLabels.userLabels(labels).entries().keySet());
         target.desired()
                 .ifPresent(desired ->
                         keys.removeAll(Values.textMapOf(desired, "labels").keySet()));
@@ -110,7 +106,8 @@ public final class NodeDocument {
         String observedAddress = entry.path("Status").path("Addr").asString("");
         String raftAddress = entry.path("ManagerStatus").path("Addr").asString("");
         // A leader may report its own address as 0.0.0.0. The other nodes use its Raft address.
-        String address = observedAddress.isEmpty() || observedAddress.equals("0.0.0.0") ? host(raftAddress) : observedAddress;
+        String address =
+                observedAddress.isEmpty() || observedAddress.equals("0.0.0.0") ? host(raftAddress) : observedAddress;
         return new ObservedValues()
                 .text(NODE_ID, entry.path("ID"))
                 .text("role", entry.path("Spec").path("Role"))

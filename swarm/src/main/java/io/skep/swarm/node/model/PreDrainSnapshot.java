@@ -22,7 +22,8 @@ import java.util.TreeSet;
  * @param degraded the IDs of services that had fewer tasks than desired, or whose tasks on the node were not running
  * @param overlayConnected whether overlay traffic flowed between the node and its peers
  */
-public record PreDrainSnapshot(String availability, SortedMap<String, Long> running, List<String> degraded, boolean overlayConnected) {
+public record PreDrainSnapshot(
+        String availability, SortedMap<String, Long> running, List<String> degraded, boolean overlayConnected) {
 
     private static final String OUTPUT = "before_upgrade";
     private static final String AVAILABILITY = "availability";
@@ -42,8 +43,8 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
             boolean overlayConnected) {
         TreeMap<String, Long> running = new TreeMap<>();
         // Waiting for a task that Swarm will not replace would never end.
-        services.forEach(each ->
-                running.put(each.id(), each.lossOn(nodeId).isPresent() ? each.runningElsewhere(nodeId) : each.totalRunning()));
+        services.forEach(each -> running.put(
+                each.id(), each.lossOn(nodeId).isPresent() ? each.runningElsewhere(nodeId) : each.totalRunning()));
         TreeSet<String> degraded = new TreeSet<>(degradedOnNode);
         services.stream()
                 .filter(each -> each.isDegraded() || each.lossOn(nodeId).isPresent())
@@ -74,7 +75,9 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
     public static PreDrainSnapshot required(ReadContext context, Address node) throws RemoteException {
         return fromOutputs(context.outputs(node))
                 .orElseThrow(() -> new RemoteException(
-                        node.label() + ": the status of the services before the drain was not recorded. Run `skep plan` again", false));
+                        node.label()
+                                + ": the status of the services before the drain was not recorded. Run `skep plan` again",
+                        false));
     }
 
     /** Returns the snapshot as node outputs. */

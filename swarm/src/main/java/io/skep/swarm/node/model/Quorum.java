@@ -36,14 +36,17 @@ public record Quorum(int remaining, int reachable, boolean manager) {
      * because a single read just after a leader change may be wrong. The caller decides what to do about the last
      * manager.
      */
-    public static Quorum checkRemoval(ApplyContext context, String name, String id) throws RemoteException, InterruptedException {
+    public static Quorum checkRemoval(ApplyContext context, String name, String id)
+            throws RemoteException, InterruptedException {
         Quorum first = read(context, id);
         context.sleep(REREAD_DELAY);
         Quorum second = read(context, id);
         for (Quorum reading : List.of(first, second)) {
             if (reading.manager() && !reading.isLastManager() && !reading.hasQuorum()) {
                 throw new RemoteException(
-                        "Cannot remove the manager " + name + ": only " + reading.reachable() + " of the " + reading.remaining() + " remaining managers would be reachable, which is not a quorum." + " Bring the other managers back online first",
+                        "Cannot remove the manager " + name + ": only " + reading.reachable() + " of the "
+                                + reading.remaining() + " remaining managers would be reachable, which is not a quorum."
+                                + " Bring the other managers back online first",
                         false);
             }
         }
@@ -54,13 +57,17 @@ public record Quorum(int remaining, int reachable, boolean manager) {
      * Waits until the other reachable managers would have a quorum while this one is unavailable. Does not wait if the
      * node is a worker or the only manager.
      */
-    public static void awaitQuorumWithout(ApplyContext context, String name, String id) throws RemoteException, InterruptedException {
+    public static void awaitQuorumWithout(ApplyContext context, String name, String id)
+            throws RemoteException, InterruptedException {
         context.poll(
                 TIMEOUT,
-                name + " was not changed: the other managers have no quorum without it. Bring them back online and run" + " `skep apply`. The quorum was not restored",
+                name + " was not changed: the other managers have no quorum without it. Bring them back online and run"
+                        + " `skep apply`. The quorum was not restored",
                 () -> {
                     Quorum current = read(context, id);
-                    return !current.manager() || current.isLastManager() || current.reachable() > (current.remaining() + 1) / 2
+                    return !current.manager()
+                                    || current.isLastManager()
+                                    || current.reachable() > (current.remaining() + 1) / 2
                             ? Optional.of(current)
                             : Optional.empty();
                 });

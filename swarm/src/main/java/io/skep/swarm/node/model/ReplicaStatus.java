@@ -38,7 +38,8 @@ public record ReplicaStatus(
         Optional<String> schedulingError) {
 
     /** Returns the status of every replicated service. Global services and jobs have no replica count to maintain. */
-    public static List<ReplicaStatus> of(EngineReader manager, ReadContext context) throws RemoteException, InterruptedException {
+    public static List<ReplicaStatus> of(EngineReader manager, ReadContext context)
+            throws RemoteException, InterruptedException {
         List<ObjectNode> tasks = manager.list(ApiPath.to("/tasks"));
         List<ReplicaStatus> statuses = new ArrayList<>();
         for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
@@ -74,7 +75,8 @@ public record ReplicaStatus(
             if (isRunning(task)) {
                 String node = task.path("NodeID").asString("");
                 running.merge(node, 1L, Long::sum);
-                RestartPolicy.noReplacementReason(task, serviceTasks).ifPresent(reason -> irreplaceable.put(node, reason));
+                RestartPolicy.noReplacementReason(task, serviceTasks)
+                        .ifPresent(reason -> irreplaceable.put(node, reason));
             } else if (task.path("NodeID").asString("").isEmpty() && !error.isEmpty()) {
                 schedulingError = Optional.of(error);
             }

@@ -28,7 +28,8 @@ public record AddressDemand(long tasks, long surge, long virtualIps) {
             long parallelism = Values.longOf(update, "parallelism").orElse(1L);
             surge = parallelism == 0 ? tasks : Math.min(parallelism, tasks);
         }
-        boolean hasVirtualIp = Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip");
+        boolean hasVirtualIp =
+                Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip");
         return new AddressDemand(tasks, surge, hasVirtualIp ? 1 : 0);
     }
 

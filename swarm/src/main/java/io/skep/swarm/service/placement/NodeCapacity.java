@@ -22,8 +22,8 @@ record NodeCapacity(long nanoCpus, long memoryBytes, Map<String, NodeCapacity> r
                 reservedByNode.merge(
                         task.path("NodeID").asString(""),
                         fromReservations(task.path("Spec"), Map.of()),
-                        (first, second) ->
-                                new NodeCapacity(first.nanoCpus + second.nanoCpus, first.memoryBytes + second.memoryBytes, Map.of()));
+                        (first, second) -> new NodeCapacity(
+                                first.nanoCpus + second.nanoCpus, first.memoryBytes + second.memoryBytes, Map.of()));
             }
         }
         return fromReservations(spec.path("TaskTemplate"), reservedByNode);

@@ -27,7 +27,8 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
         placement.path("Constraints").forEach(entry -> constraints.add(entry.asString("")));
         List<Platform> platforms = new ArrayList<>();
         placement.path("Platforms").forEach(entry -> platforms.add(Platform.of(entry)));
-        return new Placement(constraints, platforms, placement.path("MaxReplicas").asLong(0));
+        return new Placement(
+                constraints, platforms, placement.path("MaxReplicas").asLong(0));
     }
 
     /** Returns the nodes that are ready and active, and so accept tasks. */
@@ -38,7 +39,8 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
     /** Returns the nodes that can run a task of the service. */
     public List<ObjectNode> eligibleNodes(List<ObjectNode> nodes) {
         return Constraint.eligibleNodes(nodes, constraints).stream()
-                .filter(node -> supportsPlatform(Platform.of(node.path("Description").path("Platform"))))
+                .filter(node ->
+                        supportsPlatform(Platform.of(node.path("Description").path("Platform"))))
                 .toList();
     }
 
@@ -67,7 +69,8 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
     public String describe() {
         List<String> restrictions = new ArrayList<>(constraints);
         if (!platforms.isEmpty()) {
-            restrictions.add(platforms.stream().map(Platform::toString).distinct().collect(Collectors.joining(" or ")));
+            restrictions.add(
+                    platforms.stream().map(Platform::toString).distinct().collect(Collectors.joining(" or ")));
         }
         if (maxPerNode > 0) {
             restrictions.add("at most " + maxPerNode + " per node");

@@ -16,17 +16,20 @@ import tools.jackson.databind.node.ObjectNode;
  * @param allIncompatible whether the image supports none of the eligible nodes
  * @param imagePlatforms the platforms that the image supports
  */
-public record PlatformEligibility(List<String> incompatibleNodes, boolean allIncompatible, List<Platform> imagePlatforms) {
+public record PlatformEligibility(
+        List<String> incompatibleNodes, boolean allIncompatible, List<Platform> imagePlatforms) {
 
     /**
      * Finds the incompatible nodes. Returns empty if the image supports all eligible nodes, or if its platforms are
      * unknown.
      */
-    public static Optional<PlatformEligibility> incompatibleNodes(List<ObjectNode> nodes, Entries spec, List<Platform> imagePlatforms) {
+    public static Optional<PlatformEligibility> incompatibleNodes(
+            List<ObjectNode> nodes, Entries spec, List<Platform> imagePlatforms) {
         List<String> allowedPlatforms = Values.textsOf(spec, "platforms");
         List<ObjectNode> eligible = Constraint.eligibleNodes(nodes, Values.textsOf(spec, "constraints")).stream()
                 .filter(node -> platform(node).isKnown())
-                .filter(node -> allowedPlatforms.isEmpty() || allowedPlatforms.contains(platform(node).toString()))
+                .filter(node -> allowedPlatforms.isEmpty()
+                        || allowedPlatforms.contains(platform(node).toString()))
                 .toList();
         List<String> incompatibleNodes = eligible.stream()
                 .filter(node -> !imagePlatforms.contains(platform(node)))
@@ -35,7 +38,8 @@ public record PlatformEligibility(List<String> incompatibleNodes, boolean allInc
                 .toList();
         return imagePlatforms.isEmpty() || incompatibleNodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PlatformEligibility(incompatibleNodes, incompatibleNodes.size() == eligible.size(), imagePlatforms));
+                : Optional.of(new PlatformEligibility(
+                        incompatibleNodes, incompatibleNodes.size() == eligible.size(), imagePlatforms));
     }
 
     /** Returns an error if no node can run the image, and a warning otherwise. */
@@ -47,7 +51,11 @@ public record PlatformEligibility(List<String> incompatibleNodes, boolean allInc
                     .withHint("Use an image built for these nodes, or set constraints that select other nodes.");
         }
         return Diagnostic.error("Some nodes cannot run the image", detail)
-                .withHint("Set platforms = [" + imagePlatforms.stream().map(platform -> "\"" + platform + "\"").collect(Collectors.joining(", ")) + "] so that the swarm skips these nodes.")
+                .withHint("Set platforms = ["
+                        + imagePlatforms.stream()
+                                .map(platform -> "\"" + platform + "\"")
+                                .collect(Collectors.joining(", "))
+                        + "] so that the swarm skips these nodes.")
                 .asWarning();
     }
 

@@ -38,18 +38,19 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
             String nodeId = node.path("ID").asString("");
             long count = tasks.stream()
                     .filter(task -> task.path("ServiceID").asString("").equals(id))
-                    .filter(task ->
-                            NodeCapacity.isAssigned(task) && task.path("NodeID").asString("").equals(nodeId))
+                    .filter(task -> NodeCapacity.isAssigned(task)
+                            && task.path("NodeID").asString("").equals(nodeId))
                     .count();
             counts.put(nodeId, count);
-            hasCapacity.put(nodeId, (placement.maxPerNode() == 0 || count < placement.maxPerNode()) && capacity.fitsOn(node));
+            hasCapacity.put(
+                    nodeId, (placement.maxPerNode() == 0 || count < placement.maxPerNode()) && capacity.fitsOn(node));
         }
         List<String> preferences = new ArrayList<>();
         spec.path("TaskTemplate")
                 .path("Placement")
                 .path("Preferences")
-                .forEach(preference ->
-                        preferences.add(preference.path("Spread").path("SpreadDescriptor").asString("")));
+                .forEach(preference -> preferences.add(
+                        preference.path("Spread").path("SpreadDescriptor").asString("")));
         return new TaskSpread(counts, even(eligible, counts, hasCapacity, preferences));
     }
 
@@ -59,7 +60,10 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     }
 
     private static boolean even(
-            List<ObjectNode> nodes, Map<String, Long> counts, Map<String, Boolean> hasCapacity, List<String> preferences) {
+            List<ObjectNode> nodes,
+            Map<String, Long> counts,
+            Map<String, Boolean> hasCapacity,
+            List<String> preferences) {
         Map<String, List<ObjectNode>> groups = new HashMap<>();
         for (ObjectNode node : nodes) {
             String group = preferences.isEmpty()
@@ -73,12 +77,14 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
                 .orElse(0);
         boolean evenAtThisLevel = groups.values().stream()
                 .filter(group -> group.stream()
-                        .anyMatch(node -> hasCapacity.getOrDefault(node.path("ID").asString(""), false)))
+                        .anyMatch(
+                                node -> hasCapacity.getOrDefault(node.path("ID").asString(""), false)))
                 .allMatch(group -> maxCount - sum(group, counts) < 2);
         return evenAtThisLevel
                 && (preferences.isEmpty()
                         || groups.values().stream()
-                                .allMatch(group -> even(group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
+                                .allMatch(group ->
+                                        even(group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
     }
 
     private static long sum(List<ObjectNode> group, Map<String, Long> counts) {

@@ -41,8 +41,9 @@ final class ConnectivityCheck {
         List<Entries> ports = EndpointMapper.sortPorts(Values.itemsOf(spec, "port"));
         List<Entries> ingressPorts =
                 ports.stream().filter(port -> mode(port).equals("ingress")).toList();
-        boolean usesVirtualIp = Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip")
-                && !Values.textsOf(spec, "networks").isEmpty();
+        boolean usesVirtualIp =
+                Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip")
+                        && !Values.textsOf(spec, "networks").isEmpty();
         if (!ingressPorts.isEmpty()) {
             checkRoutingMesh(context, name, ingressPorts);
         }
@@ -70,7 +71,10 @@ final class ConnectivityCheck {
         Address host = reached.host();
         if (!hasIpvs(context, host)) {
             throw new RemoteException(
-                    "Service " + name + " publishes port " + formatPublishedPort(ports.getFirst()) + " through the routing mesh, but the kernel of " + ObjectNames.displayName(host) + " has no ip_vs. The tasks are running but unreachable." + " Set mode = \"host\" in the port block, or load the ip_vs module",
+                    "Service " + name + " publishes port " + formatPublishedPort(ports.getFirst())
+                            + " through the routing mesh, but the kernel of " + ObjectNames.displayName(host)
+                            + " has no ip_vs. The tasks are running but unreachable."
+                            + " Set mode = \"host\" in the port block, or load the ip_vs module",
                     false);
         }
         for (Entries port : ports) {
@@ -83,12 +87,15 @@ final class ConnectivityCheck {
         for (Address host : hosts) {
             try {
                 if (!hasIpvs(context, host)) {
-                    context.progress(
-                            "warning: service " + name + " has a virtual IP on its network, but the kernel of " + ObjectNames.displayName(host) + " has no ip_vs. The service name resolves, but connections fail." + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
+                    context.progress("warning: service " + name + " has a virtual IP on its network, but the kernel of "
+                            + ObjectNames.displayName(host)
+                            + " has no ip_vs. The service name resolves, but connections fail."
+                            + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
                     return;
                 }
             } catch (RemoteException e) {
-                context.progress("warning: could not check whether " + ObjectNames.displayName(host) + " has ip_vs: " + ErrorText.of(e));
+                context.progress("warning: could not check whether " + ObjectNames.displayName(host) + " has ip_vs: "
+                        + ErrorText.of(e));
             }
         }
     }
@@ -107,12 +114,16 @@ final class ConnectivityCheck {
         try {
             while (!context.connectReadOnly(host).look(probe).isSuccess()) {
                 if (!backoff.awaitNext()) {
-                    context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port) + " does not respond on " + ObjectNames.displayName(host) + ". Check that the application listens on port " + Values.longOf(port, "target").orElse(0L));
+                    context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port)
+                            + " does not respond on " + ObjectNames.displayName(host)
+                            + ". Check that the application listens on port "
+                            + Values.longOf(port, "target").orElse(0L));
                     return;
                 }
             }
         } catch (RemoteException e) {
-            context.progress("warning: could not check port " + formatPublishedPort(port) + " on " + ObjectNames.displayName(host) + ": " + ErrorText.of(e));
+            context.progress("warning: could not check port " + formatPublishedPort(port) + " on "
+                    + ObjectNames.displayName(host) + ": " + ErrorText.of(e));
         }
     }
 
@@ -126,7 +137,8 @@ final class ConnectivityCheck {
      * reason to load the module.
      */
     static Command ipvsCheckCommand() {
-        return Command.readOnly("test", "-e", "/proc/net/ip_vs").or(Command.readOnly("test", "-d", "/sys/module/ip_vs"));
+        return Command.readOnly("test", "-e", "/proc/net/ip_vs")
+                .or(Command.readOnly("test", "-d", "/sys/module/ip_vs"));
     }
 
     private static boolean hasIpvs(ApplyContext context, Address host) throws RemoteException, InterruptedException {

@@ -36,7 +36,12 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        RolloutMonitor monitor = new RolloutMonitor(ObjectNames.dockerName(address), desired, previouslyFailedTasks(context), context.now(), context::progress);
+        RolloutMonitor monitor = new RolloutMonitor(
+                ObjectNames.dockerName(address),
+                desired,
+                previouslyFailedTasks(context),
+                context.now(),
+                context::progress);
         while (true) {
             RolloutSnapshot snapshot = readSnapshot(context, desired);
             switch (monitor.evaluate(snapshot, context.now())) {
@@ -45,20 +50,23 @@ public record ConvergeService(Address address, Entries spec) implements Step {
                     ConnectivityCheck.check(context, address, desired, snapshot);
                     return Entries.NONE;
                 }
-                case RolloutStatus.Failed failed -> throw RolloutFailure.of(context, ObjectNames.dockerName(address), failed);
+                case RolloutStatus.Failed failed ->
+                    throw RolloutFailure.of(context, ObjectNames.dockerName(address), failed);
                 case RolloutStatus.InProgress() -> context.sleep(POLL_INTERVAL);
             }
         }
     }
 
-    private RolloutSnapshot readSnapshot(ApplyContext context, Entries desired) throws RemoteException, InterruptedException {
+    private RolloutSnapshot readSnapshot(ApplyContext context, Entries desired)
+            throws RemoteException, InterruptedException {
         return Managers.execute(
                 context,
                 manager -> RolloutSnapshot.of(
                         manager,
                         Services.find(manager, ObjectNames.dockerName(address))
                                 .orElseThrow(() -> new RemoteException(
-                                        "Service " + ObjectNames.dockerName(address) + " was removed while skep was waiting for it to converge",
+                                        "Service " + ObjectNames.dockerName(address)
+                                                + " was removed while skep was waiting for it to converge",
                                         false)),
                         desired));
     }
@@ -67,7 +75,9 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     private Set<String> previouslyFailedTasks(ApplyContext context) throws RemoteException, InterruptedException {
         Set<String> ids = new HashSet<>();
         Entries desired = context.resolve(spec);
-        readSnapshot(context, desired).tasks().stream().filter(TaskSnapshot::hasFailed).forEach(task -> ids.add(task.id()));
+        readSnapshot(context, desired).tasks().stream()
+                .filter(TaskSnapshot::hasFailed)
+                .forEach(task -> ids.add(task.id()));
         return ids;
     }
 }

@@ -45,7 +45,9 @@ final class DnsProbe {
                     return "the name " + name + " resolves in its task on " + hostName;
                 }
                 if (!backoff.awaitNext()) {
-                    return "warning: service " + name + " is running, but its name does not resolve in its task on " + hostName + ": " + describeFailure(output, reply) + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
+                    return "warning: service " + name + " is running, but its name does not resolve in its task on "
+                            + hostName + ": " + describeFailure(output, reply)
+                            + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
                 }
             }
         } catch (RemoteException e) {
@@ -60,6 +62,8 @@ final class DnsProbe {
                     : "the engine has no DNS record for it on the task's networks; the hosts must reach each other on port 7946, TCP and UDP";
         }
         String errorLine = output.stderr().lines().findFirst().orElse("").strip();
-        return "the engine's DNS server at 127.0.0.11 does not respond" + (errorLine.isEmpty() ? "" : " (" + errorLine + ")") + "; the kernel may not support NAT in network namespaces (iptable_nat)";
+        return "the engine's DNS server at 127.0.0.11 does not respond"
+                + (errorLine.isEmpty() ? "" : " (" + errorLine + ")")
+                + "; the kernel may not support NAT in network namespaces (iptable_nat)";
     }
 }

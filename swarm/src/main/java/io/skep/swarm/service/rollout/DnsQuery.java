@@ -51,7 +51,8 @@ final class DnsQuery {
         if (bytes.size() < HEADER_LENGTH) {
             return Optional.empty();
         }
-        return Optional.of(new Reply(parseHex(bytes.get(3)) & 15, parseHex(bytes.get(6)) * 256 + parseHex(bytes.get(7))));
+        return Optional.of(
+                new Reply(parseHex(bytes.get(3)) & 15, parseHex(bytes.get(6)) * 256 + parseHex(bytes.get(7))));
     }
 
     private static String encodeLabels(String name) {

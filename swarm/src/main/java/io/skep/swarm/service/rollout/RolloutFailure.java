@@ -21,7 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class RolloutFailure {
     private RolloutFailure() {}
 
-    static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status) throws InterruptedException {
+    static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status)
+            throws InterruptedException {
         List<String> output;
         try {
             output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
@@ -36,7 +37,8 @@ final class RolloutFailure {
      * Returns the output of the task that failed last. All tasks are considered, because after a rollback that task no
      * longer has the current spec.
      */
-    private static List<String> lastFailedTaskOutput(EngineReader manager, String name) throws RemoteException, InterruptedException {
+    private static List<String> lastFailedTaskOutput(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = Services.find(manager, name);
         if (service.isEmpty()) {
             return List.of();
@@ -52,8 +54,8 @@ final class RolloutFailure {
         if (failed.isEmpty()) {
             return List.of();
         }
-        List<String> lines =
-                TaskOutput.tail(manager, service.get(), TaskSnapshot.of(failed.get()).id());
+        List<String> lines = TaskOutput.tail(
+                manager, service.get(), TaskSnapshot.of(failed.get()).id());
         List<String> output = new ArrayList<>();
         output.add("note: the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
         lines.forEach(line -> output.add("note: | " + line));

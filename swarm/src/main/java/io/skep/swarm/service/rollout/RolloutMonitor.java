@@ -58,7 +58,8 @@ final class RolloutMonitor {
      * @param ignoredTaskIds the IDs of tasks that failed before this rollout, which are ignored
      * @param progressListener receives a progress message when a task changes state
      */
-    RolloutMonitor(String service, Entries spec, Set<String> ignoredTaskIds, Instant now, Consumer<String> progressListener) {
+    RolloutMonitor(
+            String service, Entries spec, Set<String> ignoredTaskIds, Instant now, Consumer<String> progressListener) {
         this.service = service;
         this.progressTimeout = Durations.parse(Values.textOf(spec, "wait").orElse("5m"));
         // A task that is stopping holds its port and its reservations until it has ended.
@@ -77,7 +78,8 @@ final class RolloutMonitor {
     /** Evaluates the next snapshot, taken at {@code now}. */
     RolloutStatus evaluate(RolloutSnapshot snapshot, Instant now) {
         snapshot.tasks().forEach(task -> recordTask(snapshot, task, now));
-        unschedulableSince.keySet()
+        unschedulableSince
+                .keySet()
                 .retainAll(snapshot.tasks().stream()
                         .filter(TaskSnapshot::isUnschedulable)
                         .map(task -> snapshot.describeTask(service, task) + ": " + task.error())
@@ -87,7 +89,10 @@ final class RolloutMonitor {
             case "paused" ->
                 hasEnoughTasks(snapshot)
                         ? checkStability(snapshot, now)
-                        : failure(snapshot, "paused", "the update ended in state paused (" + snapshot.updateMessage() + ")");
+                        : failure(
+                                snapshot,
+                                "paused",
+                                "the update ended in state paused (" + snapshot.updateMessage() + ")");
             case "rollback_paused", "rollback_completed" ->
                 failure(
                         snapshot,
@@ -106,7 +111,9 @@ final class RolloutMonitor {
         long count = failedTasksByCause.values().stream().mapToLong(Set::size).sum();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("service " + service + " converged, but " + count + (count == 1 ? " new task" : " new tasks") + " failed during the rollout (" + failureMessages.get(failedTasksByCause.firstKey()) + "). Run: skep logs " + service);
+                : Optional.of("service " + service + " converged, but " + count
+                        + (count == 1 ? " new task" : " new tasks") + " failed during the rollout ("
+                        + failureMessages.get(failedTasksByCause.firstKey()) + "). Run: skep logs " + service);
     }
 
     private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {
@@ -131,14 +138,20 @@ final class RolloutMonitor {
         if (done || stable) {
             return new RolloutStatus.Converged();
         }
-        boolean flapping = hasRepeatedFailures() || now.isAfter(lastProgress.plus(progressTimeout).plus(STABILITY_PERIOD));
+        boolean flapping = hasRepeatedFailures()
+                || now.isAfter(lastProgress.plus(progressTimeout).plus(STABILITY_PERIOD));
         return flapping
-                ? failure(snapshot, defaultOutcome(), "its tasks do not stay running for " + Durations.format(STABILITY_PERIOD.toNanos()))
+                ? failure(
+                        snapshot,
+                        defaultOutcome(),
+                        "its tasks do not stay running for " + Durations.format(STABILITY_PERIOD.toNanos()))
                 : new RolloutStatus.InProgress();
     }
 
     private boolean hasEnoughTasks(RolloutSnapshot snapshot) {
-        return job ? snapshot.completedCount() >= snapshot.desiredCount() : readyCount(snapshot) >= snapshot.desiredCount();
+        return job
+                ? snapshot.completedCount() >= snapshot.desiredCount()
+                : readyCount(snapshot) >= snapshot.desiredCount();
     }
 
     /** Returns the number of tasks that have reached their desired state. */
@@ -152,15 +165,21 @@ final class RolloutMonitor {
             lastProgress = now;
         }
         boolean stuck = hasRepeatedFailures()
-                || (neverRestarts && !failedTasksByCause.isEmpty() && snapshot.runningTasks().isEmpty());
-        boolean unschedulable = unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)));
+                || (neverRestarts
+                        && !failedTasksByCause.isEmpty()
+                        && snapshot.runningTasks().isEmpty());
+        boolean unschedulable =
+                unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)));
         if (stuck || unschedulable) {
             return stuck
                     ? failure(snapshot, defaultOutcome(), "the same task keeps failing")
                     : failure(snapshot, "no-node", "no node can run its tasks");
         }
         return now.isAfter(lastProgress.plus(progressTimeout))
-                ? failure(snapshot, defaultOutcome(), "it made no progress for " + Durations.format(progressTimeout.toNanos()))
+                ? failure(
+                        snapshot,
+                        defaultOutcome(),
+                        "it made no progress for " + Durations.format(progressTimeout.toNanos()))
                 : new RolloutStatus.InProgress();
     }
 
@@ -174,7 +193,8 @@ final class RolloutMonitor {
         }
         String taskName = snapshot.describeTask(service, task);
         String status = task.error().isEmpty() ? task.state() : task.state() + ": " + task.error();
-        boolean reportable = task.isRunning() || task.hasFailed() || task.state().equals("complete");
+        boolean reportable =
+                task.isRunning() || task.hasFailed() || task.state().equals("complete");
         if (!status.equals(states.put(task.id(), status)) && reportable) {
             progressListener.accept(taskName + " " + status);
         }
@@ -212,8 +232,14 @@ final class RolloutMonitor {
         String more = reasons.size() > MAX_REASONS ? " and " + (reasons.size() - MAX_REASONS) + " more" : "";
         String details = reasons.stream().limit(MAX_REASONS).collect(Collectors.joining("; "));
         String summary = job
-                ? "Job " + service + " did not finish because " + cause + ": " + snapshot.completedCount() + " of " + snapshot.desiredCount() + " tasks are complete"
-                : "Service " + service + " did not converge because " + cause + ": " + snapshot.runningTasks().size() + " of " + snapshot.desiredCount() + (snapshot.outdated() == 0 ? " tasks are running" : " updated tasks are running, plus " + snapshot.outdated() + " of the previous version");
+                ? "Job " + service + " did not finish because " + cause + ": " + snapshot.completedCount() + " of "
+                        + snapshot.desiredCount() + " tasks are complete"
+                : "Service " + service + " did not converge because " + cause + ": "
+                        + snapshot.runningTasks().size() + " of " + snapshot.desiredCount()
+                        + (snapshot.outdated() == 0
+                                ? " tasks are running"
+                                : " updated tasks are running, plus " + snapshot.outdated()
+                                        + " of the previous version");
         return new RolloutStatus.Failed(summary + (details.isEmpty() ? "" : ". " + details + more), outcome);
     }
 }

@@ -28,7 +28,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param hostnames the hostnames by node ID
  */
 record RolloutSnapshot(
-        long desiredCount, List<TaskSnapshot> tasks, long outdated, String updateState, String updateMessage, Map<String, String> hostnames) {
+        long desiredCount,
+        List<TaskSnapshot> tasks,
+        long outdated,
+        String updateState,
+        String updateMessage,
+        Map<String, String> hostnames) {
 
     RolloutSnapshot {
         tasks = List.copyOf(tasks);

@@ -24,7 +24,8 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
      *
      * @param currentImage the service's current image, or an empty string for a new service
      */
-    public static ServiceRequestOptions of(EngineReader manager, ApplyContext context, Entries spec, String currentImage) throws InterruptedException {
+    public static ServiceRequestOptions of(
+            EngineReader manager, ApplyContext context, Entries spec, String currentImage) throws InterruptedException {
         ImageName image = new ImageName(Values.textOf(spec, "image").orElse(""));
         RegistryAuth auth = auth(context, spec, image);
         if (!ImagePolicy.of(spec).shouldResolveOnApply(image, currentImage)) {
@@ -36,10 +37,12 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                         digest.isEmpty()
                                 ? spec
                                 : spec.with(
-                                        "image", Values.text(image.withDigest(digest).text())),
+                                        "image",
+                                        Values.text(image.withDigest(digest).text())),
                         auth);
             case Registry.LookupResult.Unresolved(String reason) -> {
-                context.progress("Warning: image " + image.text() + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
+                context.progress("Warning: image " + image.text()
+                        + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
                 yield new ServiceRequestOptions(spec, auth);
             }
         };

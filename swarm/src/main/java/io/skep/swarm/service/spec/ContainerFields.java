@@ -23,18 +23,27 @@ final class ContainerFields {
     private static final Type ORDERED_LIST = new Type.ListOf(TEXT, true);
     private static final Type UNORDERED_LIST = new Type.ListOf(TEXT, false);
     private static final Type MAP = new Type.MapOf(TEXT, false);
-    private static final Type HOSTS =
-            new Type.ListOf(new Type.Form("[^:\\s]+:\\S+", "a hostname and an IP address such as \"db:10.0.0.5\""), false);
+    private static final Type HOSTS = new Type.ListOf(
+            new Type.Form("[^:\\s]+:\\S+", "a hostname and an IP address such as \"db:10.0.0.5\""), false);
     private static final Type ULIMITS =
             new Type.MapOf(new Type.Form("-?\\d{1,18}(:-?\\d{1,18})?", "a limit such as 1024 or \"1024:2048\""), false);
     private static final Value EMPTY_LIST = Values.texts(List.of());
 
     static final FieldTable TABLE = new FieldTable(List.of(
-            field(defaulted("command", ORDERED_LIST, EMPTY_LIST, "Overrides the image's ENTRYPOINT."), "Command", ScalarCodec.TEXTS),
+            field(
+                    defaulted("command", ORDERED_LIST, EMPTY_LIST, "Overrides the image's ENTRYPOINT."),
+                    "Command",
+                    ScalarCodec.TEXTS),
             field(defaulted("args", ORDERED_LIST, EMPTY_LIST, "Overrides the image's CMD."), "Args", ScalarCodec.TEXTS),
-            field(defaulted("container_labels", MAP, Entries.NONE, "Labels of the containers."), "Labels", ScalarCodec.MAP),
+            field(
+                    defaulted("container_labels", MAP, Entries.NONE, "Labels of the containers."),
+                    "Labels",
+                    ScalarCodec.MAP),
             field(optional("user", TEXT, "The user that the container runs as."), "User", ScalarCodec.TEXT),
-            field(defaulted("groups", ORDERED_LIST, EMPTY_LIST, "Supplementary groups of that user."), "Groups", ScalarCodec.TEXTS),
+            field(
+                    defaulted("groups", ORDERED_LIST, EMPTY_LIST, "Supplementary groups of that user."),
+                    "Groups",
+                    ScalarCodec.TEXTS),
             field(optional("workdir", TEXT, "The working directory."), "Dir", ScalarCodec.TEXT),
             field(optional("hostname", TEXT, "The container's hostname."), "Hostname", ScalarCodec.TEXT),
             field(
@@ -54,8 +63,14 @@ final class ContainerFields {
                     ScalarCodec.TEXT),
             field(optional("tty", BOOLEAN, "Whether to allocate a terminal."), "TTY", ScalarCodec.BOOLEAN),
             field(optional("stdin", BOOLEAN, "Whether to keep standard input open."), "OpenStdin", ScalarCodec.BOOLEAN),
-            field(optional("init", BOOLEAN, "Whether to run an init process that reaps zombies."), "Init", ScalarCodec.OPTIONAL_BOOLEAN),
-            field(optional("read_only", BOOLEAN, "Whether the root file system is read-only."), "ReadOnly", ScalarCodec.BOOLEAN),
+            field(
+                    optional("init", BOOLEAN, "Whether to run an init process that reaps zombies."),
+                    "Init",
+                    ScalarCodec.OPTIONAL_BOOLEAN),
+            field(
+                    optional("read_only", BOOLEAN, "Whether the root file system is read-only."),
+                    "ReadOnly",
+                    ScalarCodec.BOOLEAN),
             field(
                     optional(
                             "isolation",
@@ -65,7 +80,11 @@ final class ContainerFields {
                     ScalarCodec.TEXT),
             field(defaulted("sysctls", MAP, Entries.NONE, "Namespaced kernel parameters."), "Sysctls", ScalarCodec.MAP),
             field(
-                    defaulted("cap_add", UNORDERED_LIST, EMPTY_LIST, "Linux capabilities to add, such as CAP_NET_ADMIN.")
+                    defaulted(
+                                    "cap_add",
+                                    UNORDERED_LIST,
+                                    EMPTY_LIST,
+                                    "Linux capabilities to add, such as CAP_NET_ADMIN.")
                             .since("1.41"),
                     "CapabilityAdd",
                     ScalarCodec.SORTED_TEXTS),
@@ -84,8 +103,16 @@ final class ContainerFields {
                             .since("1.46"),
                     "OomScoreAdj",
                     ScalarCodec.NUMBER),
-            field("dns", defaulted("servers", ORDERED_LIST, EMPTY_LIST, "DNS servers."), "DNSConfig/Nameservers", ScalarCodec.TEXTS),
-            field("dns", defaulted("search", ORDERED_LIST, EMPTY_LIST, "DNS search domains."), "DNSConfig/Search", ScalarCodec.TEXTS),
+            field(
+                    "dns",
+                    defaulted("servers", ORDERED_LIST, EMPTY_LIST, "DNS servers."),
+                    "DNSConfig/Nameservers",
+                    ScalarCodec.TEXTS),
+            field(
+                    "dns",
+                    defaulted("search", ORDERED_LIST, EMPTY_LIST, "DNS search domains."),
+                    "DNSConfig/Search",
+                    ScalarCodec.TEXTS),
             field(
                     "dns",
                     defaulted("options", ORDERED_LIST, EMPTY_LIST, "Options of resolv.conf(5)."),
@@ -134,7 +161,10 @@ final class ContainerFields {
                     optional("registry", TEXT, "A value in the Windows registry."),
                     "Privileges/CredentialSpec/Registry",
                     ScalarCodec.TEXT),
-            selinux(optional("disable", BOOLEAN, "Whether to disable SELinux labeling."), "Disable", ScalarCodec.BOOLEAN),
+            selinux(
+                    optional("disable", BOOLEAN, "Whether to disable SELinux labeling."),
+                    "Disable",
+                    ScalarCodec.BOOLEAN),
             selinux(optional("user", TEXT, "The SELinux user."), "User", ScalarCodec.TEXT),
             selinux(optional("role", TEXT, "The SELinux role."), "Role", ScalarCodec.TEXT),
             selinux(optional("type", TEXT, "The SELinux type."), "Type", ScalarCodec.TEXT),

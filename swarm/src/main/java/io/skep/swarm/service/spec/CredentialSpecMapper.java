@@ -47,7 +47,8 @@ final class CredentialSpecMapper {
     static void write(ObjectNode container, Entries spec, Map<String, Entries> configs) {
         Optional<Entries> desired = source(spec).map(source -> configs.getOrDefault(source, Entries.NONE));
         if (desired.isPresent()) {
-            DocumentWriter.getOrCreateObject(DocumentWriter.getOrCreateObject(container, "Privileges"), "CredentialSpec")
+            DocumentWriter.getOrCreateObject(
+                            DocumentWriter.getOrCreateObject(container, "Privileges"), "CredentialSpec")
                     .put("Config", Values.textOf(desired.get(), ContentKind.ID).orElse(""));
         }
         String configId = credentialConfigId(container);

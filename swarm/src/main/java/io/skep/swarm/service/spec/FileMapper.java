@@ -32,7 +32,8 @@ public final class FileMapper {
     public static SortedSet<Address> dependencies(Entries body) {
         SortedSet<Address> dependencies = new TreeSet<>();
         for (ContentKind kind : ContentKind.values()) {
-            sources(body, kind).forEach(source -> dependencies.add(ObjectNames.resolveReference(kind.keyword(), source)));
+            sources(body, kind)
+                    .forEach(source -> dependencies.add(ObjectNames.resolveReference(kind.keyword(), source)));
         }
         return dependencies;
     }
@@ -66,11 +67,13 @@ public final class FileMapper {
 
     private static Entries normalize(Entries file, ContentKind kind) {
         String source = Values.textOf(file, "source").orElse("");
-        String name =
-                source.isEmpty() ? "" : ObjectNames.resolveReference(kind.keyword(), source).name();
+        String name = source.isEmpty()
+                ? ""
+                : ObjectNames.resolveReference(kind.keyword(), source).name();
         String target = Values.textOf(file, "target").orElse(kind == ContentKind.SECRET ? name : "/" + name);
         String mode = Values.textOf(file, "mode").orElse(DEFAULT_MODE);
-        return file.with("target", Values.text(target)).with("mode", Values.text(formatOctal(Integer.parseInt(mode, 8))));
+        return file.with("target", Values.text(target))
+                .with("mode", Values.text(formatOctal(Integer.parseInt(mode, 8))));
     }
 
     /**
@@ -103,7 +106,9 @@ public final class FileMapper {
                 document.put(
                                 fieldPrefix(kind) + "ID",
                                 Values.textOf(content, ContentKind.ID).orElse(""))
-                        .put(fieldPrefix(kind) + "Name", Values.textOf(content, "name").orElse(""));
+                        .put(
+                                fieldPrefix(kind) + "Name",
+                                Values.textOf(content, "name").orElse(""));
             }
             if (documents.isEmpty()) {
                 container.remove(fieldPrefix(kind) + "s");

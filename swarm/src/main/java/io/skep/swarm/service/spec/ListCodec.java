@@ -116,8 +116,8 @@ enum ListCodec implements FieldCodec {
     }
 
     private static Value readLimit(JsonNode limit) {
-        return Values.text(
-                shortenLimit(limit.path("Soft").asLong() + ":" + limit.path("Hard").asLong()));
+        return Values.text(shortenLimit(
+                limit.path("Soft").asLong() + ":" + limit.path("Hard").asLong()));
     }
 
     /** Splits at the first separator. Returns the whole text twice if there is no separator. */

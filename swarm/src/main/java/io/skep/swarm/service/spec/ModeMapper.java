@@ -53,14 +53,16 @@ public final class ModeMapper {
             if (!Values.entriesOf(body, block).entries().isEmpty()) {
                 diagnostics.error(
                         "Invalid setting for a job",
-                        item.address() + ": a job cannot have the block " + block + " {} because its tasks run to completion.",
+                        item.address() + ": a job cannot have the block " + block
+                                + " {} because its tasks run to completion.",
                         item.sourceRanges().getOrDefault(block, item.range()));
             }
         }
         if (restartCondition(body).filter("any"::equals).isPresent()) {
             diagnostics.error(
                     "Invalid setting for a job",
-                    item.address() + ": a job with condition = \"any\" would never finish. Use \"on-failure\" or \"none\".",
+                    item.address()
+                            + ": a job with condition = \"any\" would never finish. Use \"on-failure\" or \"none\".",
                     item.sourceRanges().getOrDefault("restart", item.range()));
         }
     }
@@ -68,7 +70,8 @@ public final class ModeMapper {
     /** Returns the spec with the defaults that depend on its mode filled in. */
     static Entries normalize(Entries body) {
         Entries spec = isGlobal(body) ? body.with("replicas", Value.NOTHING) : body;
-        if (modeOf(spec).equals(REPLICATED_JOB) && Values.longOf(spec, "max_concurrent").isEmpty()) {
+        if (modeOf(spec).equals(REPLICATED_JOB)
+                && Values.longOf(spec, "max_concurrent").isEmpty()) {
             spec = spec.with("max_concurrent", Values.number(1));
         }
         if (isJob(spec) && restartCondition(spec).isEmpty()) {
@@ -86,7 +89,9 @@ public final class ModeMapper {
                 new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "ReplicatedJob"))
                         .number("replicas", "TotalCompletions")
                         .number("max_concurrent", "MaxConcurrent");
-            default -> new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "Replicated")).number("replicas", "Replicas");
+            default ->
+                new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "Replicated"))
+                        .number("replicas", "Replicas");
         }
     }
 

@@ -35,7 +35,11 @@ final class MountFields {
                             "The type of mount."),
                     "Type",
                     ScalarCodec.TEXT),
-            field("", optional("source", TEXT, "The path on the host, or the volume's name."), "Source", ScalarCodec.TEXT),
+            field(
+                    "",
+                    optional("source", TEXT, "The path on the host, or the volume's name."),
+                    "Source",
+                    ScalarCodec.TEXT),
             field("", required("target", TEXT, "The path in the container."), "Target", ScalarCodec.TEXT),
             field(
                     "",

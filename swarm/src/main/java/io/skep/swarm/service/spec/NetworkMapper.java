@@ -118,8 +118,8 @@ public final class NetworkMapper {
             if (!visited.add(reference)) {
                 continue;
             }
-            boolean hasNoSettings =
-                    existing.path("Aliases").isEmpty() && existing.path("DriverOpts").isEmpty();
+            boolean hasNoSettings = existing.path("Aliases").isEmpty()
+                    && existing.path("DriverOpts").isEmpty();
             if (block(spec, reference).isEmpty()
                     && (hasNoSettings || Values.textsOf(spec, "networks").contains(reference))) {
                 plainNetworks.add(reference);
@@ -139,7 +139,8 @@ public final class NetworkMapper {
     private static String referenceFor(String name, Entries spec) {
         return references(spec).stream()
                 .filter(candidate -> candidate.equals(name)
-                        || ObjectNames.dockerName(ObjectNames.resolveReference("network", candidate)).equals(name))
+                        || ObjectNames.dockerName(ObjectNames.resolveReference("network", candidate))
+                                .equals(name))
                 .findFirst()
                 .orElse(name);
     }

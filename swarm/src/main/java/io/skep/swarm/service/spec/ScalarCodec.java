@@ -54,7 +54,8 @@ enum ScalarCodec implements FieldCodec {
                 Values.textOf(block, name).ifPresent(digits -> document.put(field, Integer.parseInt(digits, 8)));
             case CPUS -> {
                 if (block.get(name) instanceof Numeric cpus) {
-                    document.put(field, cpus.number().multiply(NANO_CPUS_PER_CPU).longValue());
+                    document.put(
+                            field, cpus.number().multiply(NANO_CPUS_PER_CPU).longValue());
                 }
             }
             case BOOLEAN -> writer.bool(name, field);
@@ -81,12 +82,15 @@ enum ScalarCodec implements FieldCodec {
             case NUMBER -> node.isNumber() ? Values.number(node.asLong()) : Value.NOTHING;
             case OCTAL -> node.isNumber() ? Values.text("%04o".formatted(node.asInt())) : Value.NOTHING;
             case CPUS ->
-                node.isNumber() ? new Numeric(BigDecimal.valueOf(node.asLong()).divide(NANO_CPUS_PER_CPU)) : Value.NOTHING;
+                node.isNumber()
+                        ? new Numeric(BigDecimal.valueOf(node.asLong()).divide(NANO_CPUS_PER_CPU))
+                        : Value.NOTHING;
             case BOOLEAN -> Values.bool(node.asBoolean(false));
             case OPTIONAL_BOOLEAN -> node.isBoolean() ? Values.bool(node.asBoolean()) : Value.NOTHING;
             case NANOS -> node.isNumber() ? Durations.toValue(node.asLong(), reference, name) : Value.NOTHING;
             case TEXTS -> Values.texts(ObservedValues.texts(node));
-            case SORTED_TEXTS -> Values.texts(ObservedValues.texts(node).stream().sorted().toList());
+            case SORTED_TEXTS ->
+                Values.texts(ObservedValues.texts(node).stream().sorted().toList());
             case MAP -> new ObservedValues().map(name, node).entries().get(name);
         };
     }

@@ -72,7 +72,10 @@ public final class ServiceDocument {
      * @param contentReferences the spec's references to secrets and configs, by ID
      */
     public static Entries read(
-            JsonNode service, Entries reference, Map<String, String> networkNames, Map<String, String> contentReferences) {
+            JsonNode service,
+            Entries reference,
+            Map<String, String> networkNames,
+            Map<String, String> contentReferences) {
         JsonNode spec = service.path("Spec");
         JsonNode task = spec.path("TaskTemplate");
         ObservedValues values = new ObservedValues();
@@ -91,7 +94,9 @@ public final class ServiceDocument {
                 .put("registry_auth", reference.get("registry_auth"));
         Entries observed = ServiceSchema.FIELDS.read(spec, reference, values.entries());
         // Every forced update increments this counter, so it is compared only if the spec sets it.
-        return reference.entries().containsKey("force_update") ? observed : observed.with("force_update", Value.NOTHING);
+        return reference.entries().containsKey("force_update")
+                ? observed
+                : observed.with("force_update", Value.NOTHING);
     }
 
     private static Value items(List<Entries> blocks) {

@@ -33,7 +33,8 @@ public record ServiceReferences(
         this(networks, Set.of(), contents);
     }
 
-    public static ServiceReferences resolve(EngineReader manager, ReadContext context, Entries spec) throws RemoteException, InterruptedException {
+    public static ServiceReferences resolve(EngineReader manager, ReadContext context, Entries spec)
+            throws RemoteException, InterruptedException {
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);
         for (ContentKind kind : ContentKind.values()) {
             Map<String, Entries> resolved = new TreeMap<>();
@@ -43,7 +44,8 @@ public record ServiceReferences(
             contents.put(kind, resolved);
         }
         List<String> networks = NetworkMapper.references(spec);
-        return new ServiceReferences(Networks.resolveIds(manager, context, networks), Networks.deposedIds(context, networks), contents);
+        return new ServiceReferences(
+                Networks.resolveIds(manager, context, networks), Networks.deposedIds(context, networks), contents);
     }
 
     /** Returns a spec's references to secrets and configs, by object ID. */

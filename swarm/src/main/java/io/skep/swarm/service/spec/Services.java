@@ -17,7 +17,8 @@ public final class Services {
     private Services() {}
 
     /** Returns the service with exactly this name, if it exists. */
-    public static Optional<ObjectNode> find(EngineReader manager, String name) throws RemoteException, InterruptedException {
+    public static Optional<ObjectNode> find(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
         // The engine also matches ID prefixes.
         return manager.find(ApiPath.to("/services", name))
                 .filter(service ->
@@ -28,7 +29,8 @@ public final class Services {
      * Returns all tasks of a service, including its history. The tasks are filtered locally, because the engine rejects
      * a filter that names a removed service.
      */
-    public static List<TaskSnapshot> allTasks(EngineReader manager, String id) throws RemoteException, InterruptedException {
+    public static List<TaskSnapshot> allTasks(EngineReader manager, String id)
+            throws RemoteException, InterruptedException {
         List<TaskSnapshot> tasks = new ArrayList<>();
         for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
             if (task.path("ServiceID").asString("").equals(id)) {
@@ -39,7 +41,8 @@ public final class Services {
     }
 
     /** Returns the tasks that were created for the service's current spec. */
-    public static List<TaskSnapshot> currentTasks(EngineReader manager, String id) throws RemoteException, InterruptedException {
+    public static List<TaskSnapshot> currentTasks(EngineReader manager, String id)
+            throws RemoteException, InterruptedException {
         SortedMap<String, List<String>> filters =
                 new TreeMap<>(Map.of("service", List.of(id), "_up-to-date", List.of("true")));
         List<TaskSnapshot> tasks = new ArrayList<>();

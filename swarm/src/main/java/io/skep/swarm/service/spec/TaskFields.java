@@ -29,11 +29,19 @@ final class TaskFields {
 
     static final FieldTable TABLE = new FieldTable(List.of(
             placement(
-                    defaulted("constraints", UNORDERED_LIST, EMPTY_LIST, "Placement constraints, such as node.role==worker."),
+                    defaulted(
+                            "constraints",
+                            UNORDERED_LIST,
+                            EMPTY_LIST,
+                            "Placement constraints, such as node.role==worker."),
                     "Constraints",
                     ScalarCodec.SORTED_TEXTS),
             placement(
-                    defaulted("spread", ORDERED_LIST, EMPTY_LIST, "Labels to spread the tasks across, such as node.labels.zone."),
+                    defaulted(
+                            "spread",
+                            ORDERED_LIST,
+                            EMPTY_LIST,
+                            "Labels to spread the tasks across, such as node.labels.zone."),
                     "Preferences",
                     ListCodec.SPREADS),
             placement(
@@ -51,7 +59,8 @@ final class TaskFields {
             limit(optional("cpus", CPUS, "The number of CPUs."), "Limits/NanoCPUs", ScalarCodec.CPUS),
             limit(optional("memory", SIZE, "The amount of memory."), "Limits/MemoryBytes", ScalarCodec.NUMBER),
             limit(
-                    optional("pids", INTEGER, "The maximum number of processes.").since("1.41"),
+                    optional("pids", INTEGER, "The maximum number of processes.")
+                            .since("1.41"),
                     "Limits/Pids",
                     ScalarCodec.NUMBER),
             reservation(optional("cpus", CPUS, "The number of CPUs."), "NanoCPUs", ScalarCodec.CPUS),

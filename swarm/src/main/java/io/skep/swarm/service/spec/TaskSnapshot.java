@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
  * @param error the engine's error message, or an empty string
  * @param pid the host PID of the container's main process, or 0 if there is none
  */
-public record TaskSnapshot(String id, String slot, String nodeId, String state, String desiredState, String error, long pid) {
+public record TaskSnapshot(
+        String id, String slot, String nodeId, String state, String desiredState, String error, long pid) {
 
     private static final Set<String> FAILED_STATES = Set.of("failed", "rejected");
     private static final Set<String> PENDING_STATES = Set.of("new", "pending");

@@ -48,7 +48,8 @@ final class TaskTemplateMapper {
                         .nanos("window", policy.path("Window"), restart));
         JsonNode log = task.path("LogDriver");
         if (!log.isMissingNode()) {
-            values.block("log", new ObservedValues().text("driver", log.path("Name")).map("options", log.path("Options")));
+            values.block(
+                    "log", new ObservedValues().text("driver", log.path("Name")).map("options", log.path("Options")));
         }
     }
 

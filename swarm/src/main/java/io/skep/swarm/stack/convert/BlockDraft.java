@@ -49,7 +49,8 @@ final class BlockDraft {
         if (attribute.isEmpty()) {
             unsupportedKeys.report(path + "." + key, NOT_SUPPORTED, keyLocation);
         } else {
-            AttributeConversion.convert(value, attribute.get().type(), path + "." + key, keyLocation, unsupportedKeys.diagnostics())
+            AttributeConversion.convert(
+                            value, attribute.get().type(), path + "." + key, keyLocation, unsupportedKeys.diagnostics())
                     .ifPresent(converted -> values.put(name, converted));
         }
         return this;
@@ -100,7 +101,12 @@ final class BlockDraft {
         TreeMap<String, Value> result = new TreeMap<>(values);
         for (Attribute attribute : schema.attributes()) {
             if (attribute.required() && !result.containsKey(attribute.name())) {
-                unsupportedKeys.diagnostics().error("Missing key", "\"" + path + "\" is missing a required setting: " + attribute.meaning(), location);
+                unsupportedKeys
+                        .diagnostics()
+                        .error(
+                                "Missing key",
+                                "\"" + path + "\" is missing a required setting: " + attribute.meaning(),
+                                location);
             }
             if (!(attribute.otherwise() instanceof Value.Nothing)) {
                 result.putIfAbsent(attribute.name(), attribute.otherwise());

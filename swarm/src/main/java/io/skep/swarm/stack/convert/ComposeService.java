@@ -8,7 +8,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,7 +41,9 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
 
     /** Copies a key of the service that holds a string or a list of strings to a list attribute. */
     void copyStrings(String key, String attribute) {
-        definition.get(key).ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, location(key)));
+        definition
+                .get(key)
+                .ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, location(key)));
     }
 
     /** Copies a key of the service that holds name-value pairs to a map attribute. */
@@ -67,15 +68,17 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
 
     /** Reports an invalid key as an error. */
     void reportError(String key, String reason, SourceRange location) {
-        stack.unsupportedKeys().diagnostics().error("Invalid Compose file", "\"" + path(key) + "\": " + reason, location);
+        stack.unsupportedKeys()
+                .diagnostics()
+                .error("Invalid Compose file", "\"" + path(key) + "\": " + reason, location);
     }
 
     /** Warns about a key that is applied, but probably not as intended. */
     void warn(String summary, String key, String reason, SourceRange location) {
-        stack.unsupportedKeys().diagnostics().add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
+        stack.unsupportedKeys()
+                .diagnostics()
+                .add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
     }
-
-    
 
     /** Converts name-value pairs to a map value. A name without a value maps to an empty string. */
     static Entries dictionary(YamlNode value) {

@@ -90,7 +90,8 @@ final class ContainerConverter {
             Map<String, Value> amounts = new TreeMap<>();
             limits.entries().forEach((name, entry) -> {
                 String amount = entry.value() instanceof Mapping softAndHard
-                        ? softAndHard.text("soft").orElse("") + ":" + softAndHard.text("hard").orElse("")
+                        ? softAndHard.text("soft").orElse("") + ":"
+                                + softAndHard.text("hard").orElse("")
                         : YamlNode.text(entry.value()).orElse("");
                 amounts.put(name, Values.text(amount));
             });

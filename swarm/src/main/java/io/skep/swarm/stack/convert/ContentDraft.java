@@ -31,7 +31,8 @@ record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange
             draft.block("driver", "driver", location).ifPresent(driver -> {
                 ComposeService.copyScalar(content, "driver", "driver", driver, "name");
                 content.get("driver_opts")
-                        .ifPresent(options -> driver.put("options", ComposeService.dictionary(options), "driver_opts", location));
+                        .ifPresent(options ->
+                                driver.put("options", ComposeService.dictionary(options), "driver_opts", location));
             });
             return true;
         }
@@ -90,6 +91,8 @@ record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange
     }
 
     private void reportError(String detail, SourceRange errorLocation) {
-        stack.unsupportedKeys().diagnostics().error("Invalid " + kind.keyword(), "\"" + path + "\" " + detail, errorLocation);
+        stack.unsupportedKeys()
+                .diagnostics()
+                .error("Invalid " + kind.keyword(), "\"" + path + "\" " + detail, errorLocation);
     }
 }

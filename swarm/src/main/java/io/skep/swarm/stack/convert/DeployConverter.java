@@ -59,7 +59,8 @@ final class DeployConverter {
         } else {
             service.reportUnsupported(
                     "platform",
-                    "The platform \"" + platform + "\" may match no node in a swarm. Use a node.platform.arch constraint in deploy.placement.constraints.",
+                    "The platform \"" + platform
+                            + "\" may match no node in a swarm. Use a node.platform.arch constraint in deploy.placement.constraints.",
                     location);
         }
     }
@@ -78,8 +79,9 @@ final class DeployConverter {
                 .get("constraints")
                 .ifPresent(value -> draft.put(
                         "constraints",
-                        Values.texts(
-                                YamlNode.texts(value).stream().map(String::strip).toList()),
+                        Values.texts(YamlNode.texts(value).stream()
+                                .map(String::strip)
+                                .toList()),
                         "deploy.placement.constraints",
                         placement.keyRange("constraints")));
         ComposeService.copyScalar(

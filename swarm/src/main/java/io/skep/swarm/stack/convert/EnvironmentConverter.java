@@ -40,11 +40,20 @@ final class EnvironmentConverter {
 
     static void convert(ComposeService service) {
         EnvironmentConverter converter = new EnvironmentConverter(service);
-        service.definition().get("env_file").map(YamlNode::items).orElse(List.of()).forEach(converter::addEnvFile);
-        if (service.definition().get("environment").map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping mapping) {
+        service.definition()
+                .get("env_file")
+                .map(YamlNode::items)
+                .orElse(List.of())
+                .forEach(converter::addEnvFile);
+        if (service.definition()
+                        .get("environment")
+                        .map(ComposeMerger::toDictionary)
+                        .orElse(null)
+                instanceof Mapping mapping) {
             mapping.entries().forEach(converter::addVariable);
         }
-        SourceRange location = service.location(service.definition().get("environment").isPresent() ? "environment" : "env_file");
+        SourceRange location =
+                service.location(service.definition().get("environment").isPresent() ? "environment" : "env_file");
         if (!converter.environment.isEmpty()) {
             service.draft().put("env", ComposeService.toValue(converter.environment), "environment", location);
         }
@@ -128,7 +137,10 @@ final class EnvironmentConverter {
     static boolean checkNoneSensitive(ComposeService service, Set<String> copied, SourceRange location) {
         List<String> sensitive =
                 copied.stream().filter(service.stack().variables()::isSensitive).toList();
-        sensitive.forEach(name -> service.stack().reader().diagnostics().add(ModelInterpolator.sensitiveInterpolationError(name, location)));
+        sensitive.forEach(name -> service.stack()
+                .reader()
+                .diagnostics()
+                .add(ModelInterpolator.sensitiveInterpolationError(name, location)));
         return sensitive.isEmpty();
     }
 }

@@ -27,7 +27,8 @@ final class FilesConverter {
     }
 
     private static void convert(ComposeService service, String section, String kind, String defaultDirectory) {
-        for (YamlNode item : service.definition().get(section).map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode item :
+                service.definition().get(section).map(YamlNode::items).orElse(List.of())) {
             Mapping file = item instanceof Mapping mapping
                     ? mapping
                     : new Mapping(Map.of("source", new YamlNode.Entry(item.range(), item)), item.range());
@@ -41,10 +42,15 @@ final class FilesConverter {
             if (block.isPresent()) {
                 block.get()
                         .put("source", reference.get(), "source", location)
-                        .put("target", Values.text(file.text("target").orElse(defaultDirectory + source)), "target", location);
+                        .put(
+                                "target",
+                                Values.text(file.text("target").orElse(defaultDirectory + source)),
+                                "target",
+                                location);
                 ComposeService.copyScalars(file, block.get(), "uid", "gid");
                 file.get("mode")
-                        .ifPresent(mode -> block.get().put("mode", convertMode(service, section, mode), "mode", mode.range()));
+                        .ifPresent(mode ->
+                                block.get().put("mode", convertMode(service, section, mode), "mode", mode.range()));
             }
         }
     }

@@ -24,14 +24,16 @@ final class HealthcheckConverter {
                 return;
             }
             health.get().put("command", Values.texts(testCommand(check)), "test", check.keyRange("test"));
-            ComposeService.copyScalars(check, health.get(), "interval", "timeout", "retries", "start_period", "start_interval");
+            ComposeService.copyScalars(
+                    check, health.get(), "interval", "timeout", "retries", "start_period", "start_interval");
         });
     }
 
     private static List<String> testCommand(Mapping check) {
         return check.get("test")
-                .map(test ->
-                        YamlNode.text(test).map(text -> List.of("CMD-SHELL", text)).orElseGet(() -> YamlNode.texts(test)))
+                .map(test -> YamlNode.text(test)
+                        .map(text -> List.of("CMD-SHELL", text))
+                        .orElseGet(() -> YamlNode.texts(test)))
                 .orElse(List.of());
     }
 }

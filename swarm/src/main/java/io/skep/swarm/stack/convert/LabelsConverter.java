@@ -23,11 +23,12 @@ final class LabelsConverter {
     static void convert(ComposeService service) {
         StackNames names = service.stack().names();
         SourceRange location = service.definition().range();
-        Entries serviceLabels = names.labels(service.definition().mapping("deploy").get("labels"));
+        Entries serviceLabels =
+                names.labels(service.definition().mapping("deploy").get("labels"));
         String image = service.definition().text("image").orElse("");
         service.draft().put("labels", serviceLabels.with(IMAGE_LABEL, Values.text(image)), "deploy.labels", location);
-        Entries containerLabels =
-                readLabelFiles(service).overlaidWith(names.labels(service.definition().get("labels")));
+        Entries containerLabels = readLabelFiles(service)
+                .overlaidWith(names.labels(service.definition().get("labels")));
         service.draft().put("container_labels", containerLabels, "labels", location);
     }
 

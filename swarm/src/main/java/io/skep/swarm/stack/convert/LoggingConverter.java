@@ -24,7 +24,11 @@ final class LoggingConverter {
                     "Without a driver, skep uses json-file, while docker stack deploy uses the engine's default. Set \"driver\".",
                     service.location("logging"));
         }
-        log.put("driver", Values.text(logging.text("driver").orElse("json-file")), "driver", logging.keyRange("driver"));
+        log.put(
+                "driver",
+                Values.text(logging.text("driver").orElse("json-file")),
+                "driver",
+                logging.keyRange("driver"));
         logging.get("options")
                 .ifPresent(options ->
                         log.put("options", ComposeService.dictionary(options), "options", logging.keyRange("options")));

@@ -33,11 +33,13 @@ final class NetworkDraft {
         ComposeService.copyScalar(network, "enable_ipv6", "enable_ipv6", draft, "ipv6");
         if (network.text("enable_ipv4").filter("false"::equals).isPresent()) {
             SourceRange location = network.keyRange("enable_ipv4");
-            stack.unsupportedKeys().report("networks.enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
+            stack.unsupportedKeys()
+                    .report("networks.enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
         }
         convertOptions(network, draft);
         draft.put("labels", stack.names().labels(network.get("labels")), "labels", network.range());
-        ComposeService.nestedMapping(network, "ipam").ifPresent(ipam -> convertIpam(ipam, draft, stack.unsupportedKeys()));
+        ComposeService.nestedMapping(network, "ipam")
+                .ifPresent(ipam -> convertIpam(ipam, draft, stack.unsupportedKeys()));
     }
 
     /**
@@ -63,8 +65,8 @@ final class NetworkDraft {
                 .filter(driver -> !driver.equals("default"))
                 .ifPresent(_ -> ComposeService.copyScalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
         ipam.get("options")
-                .ifPresent(options ->
-                        draft.put("ipam_options", ComposeService.dictionary(options), "ipam.options", ipam.keyRange("options")));
+                .ifPresent(options -> draft.put(
+                        "ipam_options", ComposeService.dictionary(options), "ipam.options", ipam.keyRange("options")));
         List<YamlNode> pools = ipam.get("config").map(YamlNode::items).orElse(List.of());
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {
@@ -72,7 +74,8 @@ final class NetworkDraft {
                 if (index == 0) {
                     convertPool(pool, draft);
                 } else {
-                    draft.block("pool", "ipam.config", pool.range()).ifPresent(poolDraft -> convertPool(pool, poolDraft));
+                    draft.block("pool", "ipam.config", pool.range())
+                            .ifPresent(poolDraft -> convertPool(pool, poolDraft));
                 }
             }
         }

@@ -6,13 +6,11 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
-import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -21,18 +19,17 @@ import java.util.Set;
  */
 final class NetworksConverter {
 
-
     /** The engine refuses to start a container that has an alias on one of these networks. */
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
     private NetworksConverter() {}
 
-
     static void convert(ComposeService service) {
         ComposeMerger.networks(service.definition()).forEach((key, entry) -> {
             Optional<Mapping> declared = service.stack().findDefinition("networks", key);
             if (declared.isEmpty() && !key.equals(ComposeMerger.DEFAULT_NETWORK)) {
-                service.reportError("networks", "\"" + key + "\" is not defined in the top-level networks.", entry.keyRange());
+                service.reportError(
+                        "networks", "\"" + key + "\" is not defined in the top-level networks.", entry.keyRange());
                 return;
             }
             Mapping network = declared.orElse(new Mapping(Map.of(), entry.keyRange()));
@@ -42,7 +39,8 @@ final class NetworksConverter {
         });
     }
 
-    private static void attach(ComposeService service, String key, Address address, Mapping settings, SourceRange location) {
+    private static void attach(
+            ComposeService service, String key, Address address, Mapping settings, SourceRange location) {
         List<String> aliases =
                 new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(service.name()));
         settings.get("aliases").map(YamlNode::texts).ifPresent(aliases::addAll);
@@ -55,13 +53,19 @@ final class NetworksConverter {
                             location);
             settings.get("driver_opts")
                     .ifPresent(options -> network.put(
-                            "options", ComposeService.dictionary(options), "driver_opts", settings.keyRange("driver_opts")));
+                            "options",
+                            ComposeService.dictionary(options),
+                            "driver_opts",
+                            settings.keyRange("driver_opts")));
         });
         settings.entries().forEach((name, entry) -> {
             if (!List.of("aliases", "driver_opts").contains(name)
                     && !name.startsWith("x-")
                     && !YamlNode.isNull(entry.value())) {
-                service.reportUnsupported("networks." + key + "." + name, "The swarm assigns this setting for each task.", entry.keyRange());
+                service.reportUnsupported(
+                        "networks." + key + "." + name,
+                        "The swarm assigns this setting for each task.",
+                        entry.keyRange());
             }
         });
     }

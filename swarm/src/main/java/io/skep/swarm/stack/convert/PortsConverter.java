@@ -112,12 +112,17 @@ public final class PortsConverter {
         if (range.published().first() != 0
                 && range.target().length() > 1
                 && range.published().length() != range.target().length()) {
-            service.reportError("ports", "The published range and the target range must have the same length.", location);
+            service.reportError(
+                    "ports", "The published range and the target range must have the same length.", location);
             return List.of();
         }
         return IntStream.range(0, range.count())
                 .mapToObj(index -> new Port(
-                        range.published().at(index), range.target().at(index), range.protocol(), range.mode(), location))
+                        range.published().at(index),
+                        range.target().at(index),
+                        range.protocol(),
+                        range.mode(),
+                        location))
                 .toList();
     }
 

@@ -38,14 +38,16 @@ final class ResourcesConverter {
     private static void convertAmount(
             ComposeService service, Mapping source, String key, String block, String attribute, String legacyKey) {
         if (source.text(key).isPresent()) {
-            resourcesBlock(service, block, source).ifPresent(draft -> ComposeService.copyScalar(source, key, key, draft, attribute));
+            resourcesBlock(service, block, source)
+                    .ifPresent(draft -> ComposeService.copyScalar(source, key, key, draft, attribute));
         } else if (!legacyKey.isEmpty()
                 && service.definition()
                         .text(legacyKey)
                         .filter(text -> !text.startsWith("-"))
                         .isPresent()) {
             resourcesBlock(service, block, service.definition())
-                    .ifPresent(draft -> ComposeService.copyScalar(service.definition(), legacyKey, legacyKey, draft, attribute));
+                    .ifPresent(draft ->
+                            ComposeService.copyScalar(service.definition(), legacyKey, legacyKey, draft, attribute));
         }
     }
 
@@ -57,7 +59,8 @@ final class ResourcesConverter {
 
     private static void convertGenericResources(ComposeService service, Mapping reservations) {
         Map<String, Value> amounts = new TreeMap<>();
-        for (YamlNode resource : reservations.get("generic_resources").map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode resource :
+                reservations.get("generic_resources").map(YamlNode::items).orElse(List.of())) {
             if (resource instanceof Mapping mapping) {
                 Mapping discrete = mapping.mapping("discrete_resource_spec");
                 amounts.put(

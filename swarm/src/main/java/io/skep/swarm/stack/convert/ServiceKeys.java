@@ -112,7 +112,9 @@ public final class ServiceKeys {
         }
         reasons.put("build", "A swarm does not build images. Build and push the image first, then set \"image\".");
         reasons.put("container_name", "The swarm names the containers of a service's tasks.");
-        reasons.put("depends_on", "A swarm does not start services in order. Make the application wait for its dependencies.");
+        reasons.put(
+                "depends_on",
+                "A swarm does not start services in order. Make the application wait for its dependencies.");
         reasons.put("develop", "This setting is only for local development.");
         reasons.put("devices", "A swarm does not pass devices to tasks. Mount them, or use generic resources.");
         reasons.put("expose", "Services on the same network can already reach all of each other's ports.");
@@ -121,7 +123,9 @@ public final class ServiceKeys {
         reasons.put("network_mode", "Swarm services attach to networks. List them under \"networks\".");
         reasons.put("post_start", "A swarm does not support lifecycle hooks.");
         reasons.put("pre_stop", "A swarm does not support lifecycle hooks.");
-        reasons.put("privileged", "A swarm does not run privileged containers. Add the required capabilities to \"cap_add\".");
+        reasons.put(
+                "privileged",
+                "A swarm does not run privileged containers. Add the required capabilities to \"cap_add\".");
         reasons.put("pull_policy", "A node pulls an image when it does not have it.");
         reasons.put("pull_refresh_after", "A node pulls an image when it does not have it.");
         reasons.put("restart", "A swarm restarts tasks according to deploy.restart_policy.");

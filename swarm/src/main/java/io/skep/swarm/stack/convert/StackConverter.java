@@ -84,10 +84,11 @@ public final class StackConverter {
         stack.model().mapping(section).entries().forEach((key, entry) -> {
             if (entry.value() instanceof Mapping content && !StackNames.external(content)) {
                 BlockType block = ContentType.block(kind);
-                BlockDraft draft = new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack.unsupportedKeys());
+                BlockDraft draft =
+                        new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack.unsupportedKeys());
                 if (new ContentDraft(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
-                    resources.add(
-                            toResource(block, stack.address(kind.keyword(), key, content), draft.build(), entry.keyRange()));
+                    resources.add(toResource(
+                            block, stack.address(kind.keyword(), key, content), draft.build(), entry.keyRange()));
                 }
             }
         });
@@ -118,7 +119,14 @@ public final class StackConverter {
 
     /** Creates the resource for a block as if the block were written in the topology. */
     private Resource toResource(BlockType block, Address address, Entries body, SourceRange location) {
-        EvaluatedBlock evaluated = new EvaluatedBlock(address, body, new TreeMap<>(), stackBlock.dependencies(), location, stackBlock.diagnostics(), stackBlock.files());
+        EvaluatedBlock evaluated = new EvaluatedBlock(
+                address,
+                body,
+                new TreeMap<>(),
+                stackBlock.dependencies(),
+                location,
+                stackBlock.diagnostics(),
+                stackBlock.files());
         return block.resources(evaluated).getFirst();
     }
 }

@@ -13,7 +13,12 @@ import java.util.Optional;
  * @param model the merged files, validated against the Compose schema
  * @param variables the variables that are visible to the files
  */
-public record StackModel(Mapping model, StackNames names, ComposeVariables variables, ComposeReader reader, UnsupportedKeys unsupportedKeys) {
+public record StackModel(
+        Mapping model,
+        StackNames names,
+        ComposeVariables variables,
+        ComposeReader reader,
+        UnsupportedKeys unsupportedKeys) {
 
     /** Returns the top-level definition of a network, volume, secret or config, or empty if the file has none. */
     Optional<Mapping> findDefinition(String section, String key) {

@@ -21,7 +21,9 @@ final class TmpfsConverter {
      * /dev/shm}.
      */
     static void convert(ComposeService service) {
-        service.definition().get("tmpfs").ifPresent(value -> YamlNode.items(value).forEach(item -> convertEntry(service, item)));
+        service.definition()
+                .get("tmpfs")
+                .ifPresent(value -> YamlNode.items(value).forEach(item -> convertEntry(service, item)));
         Optional<String> size = service.definition().text("shm_size");
         if (size.isPresent() && !service.draft().hasBlockWith("mount", "target", Values.text(SHARED_MEMORY))) {
             SourceRange location = service.location("shm_size");
@@ -44,7 +46,10 @@ final class TmpfsConverter {
                 Value mode = FilesConverter.toOctal(YamlNode.text(option.substring(5), location));
                 mount.ifPresent(draft -> putOption(draft, "mode", mode, location));
             } else {
-                service.reportUnsupported("tmpfs", "A tmpfs mount in a stack supports only size= and mode=, not \"" + option + "\".", location);
+                service.reportUnsupported(
+                        "tmpfs",
+                        "A tmpfs mount in a stack supports only size= and mode=, not \"" + option + "\".",
+                        location);
             }
         }
     }

@@ -57,6 +57,7 @@ public final class UnsupportedKeys {
 
     /** Returns whether ignoring the value changes anything. Null and false select the default. */
     private static boolean hasEffect(YamlNode value) {
-        return !YamlNode.isNull(value) && !YamlNode.text(value).filter("false"::equals).isPresent();
+        return !YamlNode.isNull(value)
+                && !YamlNode.text(value).filter("false"::equals).isPresent();
     }
 }

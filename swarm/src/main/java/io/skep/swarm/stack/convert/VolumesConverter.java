@@ -18,9 +18,12 @@ import java.util.Set;
  */
 final class VolumesConverter {
 
-    private static final String RELABEL_UNSUPPORTED = "A swarm does not relabel files for SELinux. Label them on the nodes.";
-    private static final String CONSISTENCY_UNSUPPORTED = "A swarm does not keep this setting, which has no effect on Linux.";
-    private static final String IMAGE_UNSUPPORTED = "A swarm does not mount images. Build the files into the service's image.";
+    private static final String RELABEL_UNSUPPORTED =
+            "A swarm does not relabel files for SELinux. Label them on the nodes.";
+    private static final String CONSISTENCY_UNSUPPORTED =
+            "A swarm does not keep this setting, which has no effect on Linux.";
+    private static final String IMAGE_UNSUPPORTED =
+            "A swarm does not mount images. Build the files into the service's image.";
 
     private static final Set<String> PROPAGATIONS =
             Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
@@ -31,7 +34,8 @@ final class VolumesConverter {
             "cached", CONSISTENCY_UNSUPPORTED,
             "consistent", CONSISTENCY_UNSUPPORTED,
             "delegated", CONSISTENCY_UNSUPPORTED);
-    private static final Map<String, String> UNSUPPORTED_KEYS = Map.of("consistency", CONSISTENCY_UNSUPPORTED, "image", IMAGE_UNSUPPORTED);
+    private static final Map<String, String> UNSUPPORTED_KEYS =
+            Map.of("consistency", CONSISTENCY_UNSUPPORTED, "image", IMAGE_UNSUPPORTED);
     private static final Map<String, String> UNSUPPORTED_BIND_KEYS = Map.of(
             "create_host_path",
             "A swarm does not create host directories, and a task fails if one is missing. Create it on the nodes first.",
@@ -41,7 +45,8 @@ final class VolumesConverter {
     private VolumesConverter() {}
 
     static void convert(ComposeService service) {
-        for (YamlNode volume : service.definition().get("volumes").map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode volume :
+                service.definition().get("volumes").map(YamlNode::items).orElse(List.of())) {
             if (volume instanceof Mapping mapping) {
                 convertMount(service, mapping);
             } else {
@@ -89,31 +94,40 @@ final class VolumesConverter {
             return;
         }
         BlockDraft mount = started.get();
-        volume.text("source").ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
+        volume.text("source")
+                .ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
         ComposeService.copyScalars(volume, mount, "read_only");
         service.stack().unsupportedKeys().report(service.path("volumes"), volume, UNSUPPORTED_KEYS);
-        ComposeService.nestedMapping(volume, "bind").ifPresent(settings -> convertBindOptions(service, settings, mount));
+        ComposeService.nestedMapping(volume, "bind")
+                .ifPresent(settings -> convertBindOptions(service, settings, mount));
         ComposeService.nestedMapping(volume, "volume")
                 .ifPresent(settings -> optionsBlock(mount, "volume", location).ifPresent(optionsDraft -> {
                     ComposeService.copyScalar(settings, "nocopy", "nocopy", optionsDraft, "no_copy");
                     ComposeService.copyScalars(settings, optionsDraft, "subpath");
                     settings.get("labels")
-                            .ifPresent(labels ->
-                                    optionsDraft.add("labels", ComposeService.dictionary(labels), "labels", settings.keyRange("labels")));
+                            .ifPresent(labels -> optionsDraft.add(
+                                    "labels",
+                                    ComposeService.dictionary(labels),
+                                    "labels",
+                                    settings.keyRange("labels")));
                 }));
         ComposeService.nestedMapping(volume, "tmpfs")
                 .ifPresent(settings -> optionsBlock(mount, "tmpfs", location).ifPresent(optionsDraft -> {
                     ComposeService.copyScalars(settings, optionsDraft, "size");
                     settings.get("mode")
                             .ifPresent(mode -> optionsDraft.put(
-                                    "mode", FilesConverter.convertMode(service, "volumes.tmpfs", mode), "mode", mode.range()));
+                                    "mode",
+                                    FilesConverter.convertMode(service, "volumes.tmpfs", mode),
+                                    "mode",
+                                    mode.range()));
                 }));
     }
 
     private static void convertBindOptions(ComposeService service, Mapping settings, BlockDraft mount) {
         service.stack().unsupportedKeys().report(service.path("volumes.bind"), settings, UNSUPPORTED_BIND_KEYS);
         if (settings.text("propagation").isPresent()) {
-            optionsBlock(mount, "bind", settings.range()).ifPresent(bind -> ComposeService.copyScalars(settings, bind, "propagation"));
+            optionsBlock(mount, "bind", settings.range())
+                    .ifPresent(bind -> ComposeService.copyScalars(settings, bind, "propagation"));
         }
         String recursive = settings.text("recursive").orElse("enabled");
         SourceRange location = settings.keyRange("recursive");
@@ -121,12 +135,14 @@ final class VolumesConverter {
             optionsBlock(mount, "bind", location)
                     .ifPresent(bind -> bind.put("non_recursive", Values.bool(true), "recursive", location));
         } else if (!recursive.equals("enabled")) {
-            service.reportUnsupported("volumes.bind.recursive", "A swarm supports only \"enabled\" and \"disabled\".", location);
+            service.reportUnsupported(
+                    "volumes.bind.recursive", "A swarm supports only \"enabled\" and \"disabled\".", location);
         }
     }
 
     /** Starts a {@code mount} block for a key of the service. */
-    static Optional<BlockDraft> addMount(ComposeService service, String key, String type, String target, SourceRange location) {
+    static Optional<BlockDraft> addMount(
+            ComposeService service, String key, String type, String target, SourceRange location) {
         if (target.isEmpty()) {
             service.reportError(key, "A mount needs a target, the path in the container.", location);
         }
@@ -140,7 +156,8 @@ final class VolumesConverter {
         return mount.block(name, name, location);
     }
 
-    private static void convertSource(ComposeService service, BlockDraft mount, String type, String source, SourceRange location) {
+    private static void convertSource(
+            ComposeService service, BlockDraft mount, String type, String source, SourceRange location) {
         if (type.equals("bind") || type.equals("npipe")) {
             if (type.equals("bind") && !ShortVolume.isAbsolute(source)) {
                 reportLocalPath(service, source, location);
@@ -150,7 +167,8 @@ final class VolumesConverter {
         }
         Optional<Mapping> declared = service.stack().findDefinition("volumes", source);
         if (declared.isEmpty()) {
-            service.reportError("volumes", "The volume \"" + source + "\" is not defined in the top-level volumes.", location);
+            service.reportError(
+                    "volumes", "The volume \"" + source + "\" is not defined in the top-level volumes.", location);
             return;
         }
         convertNamedVolume(service.stack(), mount, source, declared.get(), location);
@@ -162,12 +180,15 @@ final class VolumesConverter {
                 .diagnostics()
                 .add(Diagnostic.error(
                                 "Local path in a bind mount",
-                                "\"" + service.path("volumes") + "\" mounts " + source + ", a path relative to the Compose file. The nodes of a swarm do not have that path.",
+                                "\"" + service.path("volumes") + "\" mounts " + source
+                                        + ", a path relative to the Compose file. The nodes of a swarm do not have that path.",
                                 location)
-                        .withHint("Use a config or secret for a file, a volume for data, or an absolute path" + " that exists on every node."));
+                        .withHint("Use a config or secret for a file, a volume for data, or an absolute path"
+                                + " that exists on every node."));
     }
 
-    private static void convertNamedVolume(StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange location) {
+    private static void convertNamedVolume(
+            StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange location) {
         boolean external = StackNames.external(declared);
         String name = external
                 ? StackNames.external("volume", key, declared).name()
@@ -180,7 +201,8 @@ final class VolumesConverter {
             volume.put("labels", stack.names().labels(declared.get("labels")), "labels", declared.range());
             ComposeService.copyScalars(declared, volume, "driver");
             declared.get("driver_opts").ifPresent(options -> {
-                volume.put("options", ComposeService.dictionary(options), "driver_opts", declared.keyRange("driver_opts"));
+                volume.put(
+                        "options", ComposeService.dictionary(options), "driver_opts", declared.keyRange("driver_opts"));
                 if (declared.text("driver").isEmpty()) {
                     volume.put("driver", Values.text("local"), "driver", declared.keyRange("driver_opts"));
                 }

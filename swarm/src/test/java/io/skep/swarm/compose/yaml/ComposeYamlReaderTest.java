@@ -18,7 +18,8 @@ class ComposeYamlReaderTest {
     private final Diagnostics diagnostics = new Diagnostics();
 
     private Mapping read(String text) {
-        return ComposeYamlReader.read(new SourceFile("a.yaml", text), diagnostics).orElseThrow();
+        return ComposeYamlReader.read(new SourceFile("a.yaml", text), diagnostics)
+                .orElseThrow();
     }
 
     @Test

@@ -131,7 +131,8 @@ class DrainForUpgradeTest {
         fleet.context.run(drainSteps(B, "start-first"));
 
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
-        assertThat(SwarmStatusReader.read(fleet.context).orElseThrow().services()).allMatch(ServiceStatus::managed);
+        assertThat(SwarmStatusReader.read(fleet.context).orElseThrow().services())
+                .allMatch(ServiceStatus::managed);
     }
 
     @Test
@@ -190,7 +191,9 @@ class DrainForUpgradeTest {
                             RemoteException.class,
                             timeout -> assertThat(timeout.retryable()).isFalse())
                     .hasMessageContainingAll(
-                            "b: the node's tasks did not move to other nodes", "service web runs 1 of 2", "The upgrade has stopped");
+                            "b: the node's tasks did not move to other nodes",
+                            "service web runs 1 of 2",
+                            "The upgrade has stopped");
         }
         assertThat(availability(fleet, B)).isEqualTo("drain");
 
@@ -224,7 +227,8 @@ class DrainForUpgradeTest {
         fleet.context.run(List.of(new CheckUpgraded(B, "")));
 
         assertThat(fleet.context.lines())
-                .anyMatch(line -> line.contains("a task of service agent on b is pending even before the node is drained"));
+                .anyMatch(line ->
+                        line.contains("a task of service agent on b is pending even before the node is drained"));
 
         fleet.context.run(List.of(new SnapshotServices(B)));
         fleet.swarmOf("a").objects("tasks").stream()
@@ -236,8 +240,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void an_interrupted_change_is_checked_only_if_it_drained_the_node()
-            throws Exception {
+    void an_interrupted_change_is_checked_only_if_it_drained_the_node() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         Change.Update change = new Change.Update(B, Fleet.spec("worker"), Fleet.spec("worker"), List.of());
         FakePlanContext planContext = new FakePlanContext().withInterrupted(B);
@@ -311,7 +314,8 @@ class DrainForUpgradeTest {
                 new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE),
                 new CheckUpgraded(B, "")));
 
-        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("web runs 0 of 2 tasks even before b is drained"));
+        assertThat(fleet.context.lines())
+                .anyMatch(line -> line.contains("web runs 0 of 2 tasks even before b is drained"));
         assertThat(availability(fleet, B)).isEqualTo("active");
     }
 
@@ -320,7 +324,8 @@ class DrainForUpgradeTest {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         fleet.context.run(drainSteps(B, "none"));
         fleet.context.addOutputs(
-                B.as("engine"), Entries.NONE.with(CheckUpgraded.ROLLBACK_REASON_OUTPUT, Values.text("b: it did not start")));
+                B.as("engine"),
+                Entries.NONE.with(CheckUpgraded.ROLLBACK_REASON_OUTPUT, Values.text("b: it did not start")));
 
         assertThatThrownBy(() -> fleet.context.run(List.of(
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, ""))))
@@ -365,7 +370,9 @@ class DrainForUpgradeTest {
             OwnerLabels.write(labels, Fleet.OWNERSHIP, Address.of("service", name), Entries.NONE);
         }
         spec.set("Labels", labels);
-        spec.set("Mode", EngineJson.object().set("Replicated", EngineJson.object().put("Replicas", replicas)));
+        spec.set(
+                "Mode",
+                EngineJson.object().set("Replicated", EngineJson.object().put("Replicas", replicas)));
         spec.set("UpdateConfig", EngineJson.object().put("Order", order));
         ObjectNode template = EngineJson.object();
         template.set("ContainerSpec", EngineJson.object().put("Image", "img:1"));

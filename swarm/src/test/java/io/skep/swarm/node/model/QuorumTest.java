@@ -68,8 +68,8 @@ class QuorumTest {
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isFalse())
-                .hasMessage(
-                        "Cannot remove the manager b: only 1 of the 2 remaining managers would be reachable," + " which is not a quorum. Bring the other managers back online first");
+                .hasMessage("Cannot remove the manager b: only 1 of the 2 remaining managers would be reachable,"
+                        + " which is not a quorum. Bring the other managers back online first");
         assertThat(fleet.engine("a").writes()).hasSize(writes);
     }
 
@@ -111,7 +111,9 @@ class QuorumTest {
         ObjectNode entry = EngineJson.object().put("ID", id);
         entry.set("Spec", EngineJson.object().put("Role", state == 'w' ? "worker" : "manager"));
         if (state != 'w') {
-            entry.set("ManagerStatus", EngineJson.object().put("Reachability", state == 'r' ? "reachable" : "unreachable"));
+            entry.set(
+                    "ManagerStatus",
+                    EngineJson.object().put("Reachability", state == 'r' ? "reachable" : "unreachable"));
         }
         return entry;
     }

@@ -34,7 +34,8 @@ class ConstraintTest {
         "node.platform.arch==arm64, false",
     })
     void evaluates_constraints_like_the_scheduler(String text, boolean expected) {
-        assertThat(Constraint.parse(text).orElseThrow().matches(EngineJson.parse(NODE))).isEqualTo(expected);
+        assertThat(Constraint.parse(text).orElseThrow().matches(EngineJson.parse(NODE)))
+                .isEqualTo(expected);
     }
 
     @Test

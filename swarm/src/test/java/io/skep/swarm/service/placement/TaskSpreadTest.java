@@ -77,14 +77,16 @@ class TaskSpreadTest {
     void ignores_finished_tasks_and_tasks_of_other_services() {
         addNode("a", "x", 1);
         addNode("b", "x", 0);
-        tasks.add((ObjectNode) EngineJson.parse("{\"ServiceID\":\"s\",\"NodeID\":\"a\",\"DesiredState\":\"shutdown\"}"));
+        tasks.add(
+                (ObjectNode) EngineJson.parse("{\"ServiceID\":\"s\",\"NodeID\":\"a\",\"DesiredState\":\"shutdown\"}"));
         tasks.add((ObjectNode) EngineJson.parse("{\"ServiceID\":\"t\",\"NodeID\":\"a\",\"DesiredState\":\"running\"}"));
 
         assertThat(spread("{}").even()).isTrue();
     }
 
     private TaskSpread spread(String template) {
-        ObjectNode service = (ObjectNode) EngineJson.parse("{\"ID\":\"s\",\"Spec\":{\"TaskTemplate\":" + template + "}}");
+        ObjectNode service =
+                (ObjectNode) EngineJson.parse("{\"ID\":\"s\",\"Spec\":{\"TaskTemplate\":" + template + "}}");
         return TaskSpread.of(service, nodes, tasks);
     }
 

@@ -52,7 +52,10 @@ class DnsProbeTest {
     @Test
     void warns_and_suggests_a_workaround_when_the_name_server_does_not_respond() throws Exception {
         assertThat(progressLines(Optional.of(new CommandResult(1, "", "bash: connect: Connection refused\nmore"))))
-                .contains("warning: service web is running, but its name does not resolve in its task on a:" + " the engine's DNS server at 127.0.0.11 does not respond (bash: connect: Connection refused);" + " the kernel may not support NAT in network namespaces (iptable_nat)." + " As a workaround, publish a port with mode = \"host\" and use the host's address");
+                .contains("warning: service web is running, but its name does not resolve in its task on a:"
+                        + " the engine's DNS server at 127.0.0.11 does not respond (bash: connect: Connection refused);"
+                        + " the kernel may not support NAT in network namespaces (iptable_nat)."
+                        + " As a workaround, publish a port with mode = \"host\" and use the host's address");
         assertThat(progressLines(Optional.empty())).anyMatch(line -> line.contains("does not respond; the kernel"));
     }
 
@@ -88,6 +91,7 @@ class DnsProbeTest {
                 .with("replicas", Values.number(1))
                 .with("networks", Values.texts(networks))
                 .with("endpoint_mode", Values.text("dnsrr")));
-        return new ServiceType().planSteps(new Change.Create(Address.of("service", "web"), spec, false), new FakePlanContext());
+        return new ServiceType()
+                .planSteps(new Change.Create(Address.of("service", "web"), spec, false), new FakePlanContext());
     }
 }

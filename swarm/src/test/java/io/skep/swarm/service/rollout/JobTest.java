@@ -66,8 +66,10 @@ class JobTest {
     void a_job_with_a_running_task_is_not_finished() {
         RolloutMonitor monitor = new RolloutMonitor("migrate", job(1), Set.of(), START, _ -> {});
 
-        assertThat(monitor.evaluate(snapshot("running"), START.plusSeconds(9))).isEqualTo(new RolloutStatus.InProgress());
-        assertThat(monitor.evaluate(snapshot("complete"), START.plusSeconds(10))).isEqualTo(new RolloutStatus.Converged());
+        assertThat(monitor.evaluate(snapshot("running"), START.plusSeconds(9)))
+                .isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot("complete"), START.plusSeconds(10)))
+                .isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test

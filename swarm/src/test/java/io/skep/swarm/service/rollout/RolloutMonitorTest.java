@@ -20,7 +20,8 @@ class RolloutMonitorTest {
     @Test
     void converges_after_tasks_run_for_the_stability_period() {
         RolloutMonitor monitor = monitor(Set.of());
-        assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START)).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START))
+                .isEqualTo(new RolloutStatus.InProgress());
         assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START.plusSeconds(4)))
                 .isEqualTo(new RolloutStatus.InProgress());
         assertThat(monitor.evaluate(snapshot(1, runningTask("t1", 1)), START.plusSeconds(5)))
@@ -60,7 +61,9 @@ class RolloutMonitorTest {
             monitor.evaluate(updateSnapshot("updating", failedTask("t1", 1, "task: non-zero exit (1)")), START);
             assertThat(monitor.evaluate(updateSnapshot(updateState), START.plusSeconds(1)))
                     .isEqualTo(new RolloutStatus.Failed(
-                            "Service web did not converge because the update ended in state " + updateState + " (said so): 0 of 1 tasks are running." + " web.1 on charlie: failed: task: non-zero exit (1)",
+                            "Service web did not converge because the update ended in state " + updateState
+                                    + " (said so): 0 of 1 tasks are running."
+                                    + " web.1 on charlie: failed: task: non-zero exit (1)",
                             outcome));
         });
     }
@@ -68,7 +71,8 @@ class RolloutMonitorTest {
     @Test
     void converges_when_the_tasks_of_a_paused_update_stay_running() {
         RolloutMonitor monitor = monitor(Set.of());
-        assertThat(monitor.evaluate(updateSnapshot("paused", runningTask("t1", 1)), START)).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(updateSnapshot("paused", runningTask("t1", 1)), START))
+                .isEqualTo(new RolloutStatus.InProgress());
         assertThat(monitor.evaluate(updateSnapshot("paused", runningTask("t1", 1)), START.plusSeconds(5)))
                 .isEqualTo(new RolloutStatus.Converged());
     }
@@ -77,7 +81,8 @@ class RolloutMonitorTest {
     void fails_after_three_identical_failures_in_one_slot() {
         RolloutMonitor monitor = monitor(Set.of());
         for (int attempt = 1; attempt <= 2; attempt++) {
-            assertThat(monitor.evaluate(snapshot(1, failedTask("t" + attempt, 1, "oops 0123456789ab" + attempt)), START))
+            assertThat(monitor.evaluate(
+                            snapshot(1, failedTask("t" + attempt, 1, "oops 0123456789ab" + attempt)), START))
                     .isEqualTo(new RolloutStatus.InProgress());
         }
         assertThat(monitor.evaluate(snapshot(1, failedTask("t3", 1, "oops 0123456789ab3")), START))
@@ -91,7 +96,11 @@ class RolloutMonitorTest {
     void tolerates_one_failure_in_each_of_three_slots() {
         RolloutMonitor monitor = monitor(Set.of());
         assertThat(monitor.evaluate(
-                        snapshot(3, failedTask("t1", 1, "no net"), failedTask("t2", 2, "no net"), failedTask("t3", 3, "no net")),
+                        snapshot(
+                                3,
+                                failedTask("t1", 1, "no net"),
+                                failedTask("t2", 2, "no net"),
+                                failedTask("t3", 3, "no net")),
                         START))
                 .isEqualTo(new RolloutStatus.InProgress());
     }
@@ -99,7 +108,9 @@ class RolloutMonitorTest {
     @Test
     void ignores_tasks_that_failed_before_the_rollout() {
         RolloutMonitor monitor = monitor(Set.of("t1", "t2", "t3"));
-        assertThat(monitor.evaluate(snapshot(1, failedTask("t1", 1, "x"), failedTask("t2", 1, "x"), failedTask("t3", 1, "x")), START))
+        assertThat(monitor.evaluate(
+                        snapshot(1, failedTask("t1", 1, "x"), failedTask("t2", 1, "x"), failedTask("t3", 1, "x")),
+                        START))
                 .isEqualTo(new RolloutStatus.InProgress());
         assertThat(messages).isEmpty();
     }
@@ -109,11 +120,14 @@ class RolloutMonitorTest {
         RolloutMonitor monitor = monitor(Set.of());
         monitor.evaluate(snapshot(2, task("t1", 1, "preparing", "")), START);
         monitor.evaluate(snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(50));
-        assertThat(monitor.evaluate(snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(100)))
+        assertThat(monitor.evaluate(
+                        snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(100)))
                 .isEqualTo(new RolloutStatus.InProgress());
-        assertThat(monitor.evaluate(snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(111)))
+        assertThat(monitor.evaluate(
+                        snapshot(2, runningTask("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(111)))
                 .isEqualTo(new RolloutStatus.Failed(
-                        "Service web did not converge because it made no progress for 1m: 1 of 2 tasks are running." + " web.2 on charlie: preparing",
+                        "Service web did not converge because it made no progress for 1m: 1 of 2 tasks are running."
+                                + " web.2 on charlie: preparing",
                         "not-converged"));
     }
 
@@ -125,7 +139,8 @@ class RolloutMonitorTest {
                 .isEqualTo(new RolloutStatus.InProgress());
         assertThat(monitor.evaluate(snapshot(1, runningTask("t2", 1)), START.plusSeconds(66)))
                 .isEqualTo(new RolloutStatus.Failed(
-                        "Service web did not converge because its tasks do not stay running for 5s:" + " 1 of 1 tasks are running",
+                        "Service web did not converge because its tasks do not stay running for 5s:"
+                                + " 1 of 1 tasks are running",
                         "not-converged"));
     }
 
@@ -133,7 +148,12 @@ class RolloutMonitorTest {
     void fails_when_a_task_crashes_three_times_between_snapshots() {
         RolloutMonitor monitor = monitor(Set.of());
         assertThat(monitor.evaluate(
-                        snapshot(1, failedTask("t1", 1, "x"), failedTask("t2", 1, "x"), failedTask("t3", 1, "x"), runningTask("t4", 1)),
+                        snapshot(
+                                1,
+                                failedTask("t1", 1, "x"),
+                                failedTask("t2", 1, "x"),
+                                failedTask("t3", 1, "x"),
+                                runningTask("t4", 1)),
                         START))
                 .isInstanceOf(RolloutStatus.Failed.class);
     }
@@ -158,10 +178,10 @@ class RolloutMonitorTest {
 
     @Test
     void extends_the_scheduling_timeout_by_the_stop_grace_period() {
-        RolloutMonitor monitor =
-                new RolloutMonitor("web", Entries.NONE.with("stop_grace_period", Values.text("2m")), Set.of(), START, messages::add);
-        RolloutSnapshot waiting =
-                updateSnapshot("updating", task("t1", 1, "pending", "no suitable node (host-mode port already in use)"));
+        RolloutMonitor monitor = new RolloutMonitor(
+                "web", Entries.NONE.with("stop_grace_period", Values.text("2m")), Set.of(), START, messages::add);
+        RolloutSnapshot waiting = updateSnapshot(
+                "updating", task("t1", 1, "pending", "no suitable node (host-mode port already in use)"));
 
         monitor.evaluate(waiting, START);
 
@@ -175,9 +195,12 @@ class RolloutMonitorTest {
         monitor.evaluate(updateSnapshot("updating", failedTask("old", 1, "an earlier failure")), START);
         assertThat(monitor.crashWarning()).isEmpty();
         assertThat(monitor.evaluate(
-                        updateSnapshot("completed", failedTask("t1", 1, "task: non-zero exit (3)"), runningTask("t2", 1)), START))
+                        updateSnapshot(
+                                "completed", failedTask("t1", 1, "task: non-zero exit (3)"), runningTask("t2", 1)),
+                        START))
                 .isEqualTo(new RolloutStatus.Converged());
-        assertThat(monitor.crashWarning().orElseThrow()).contains("1 new task failed", "non-zero exit (3)", "skep logs web");
+        assertThat(monitor.crashWarning().orElseThrow())
+                .contains("1 new task failed", "non-zero exit (3)", "skep logs web");
     }
 
     @Test
@@ -188,7 +211,8 @@ class RolloutMonitorTest {
     }
 
     private RolloutMonitor monitor(Set<String> ignoredTaskIds) {
-        return new RolloutMonitor("web", Entries.NONE.with("wait", Values.text("1m")), ignoredTaskIds, START, messages::add);
+        return new RolloutMonitor(
+                "web", Entries.NONE.with("wait", Values.text("1m")), ignoredTaskIds, START, messages::add);
     }
 
     private static RolloutSnapshot snapshot(long desired, TaskSnapshot... tasks) {

@@ -94,9 +94,10 @@ class ServiceLifecycleTest {
                         "web",
                         service -> ((ObjectNode) service.path("Spec").path("Labels")).put("theirs", "1"));
         Entries unlabeled = spec(1).with("labels", Entries.NONE);
-        fleet.context.run(
-                update(unlabeled, List.of(new Difference("labels[\"team\"]", Values.text("blue"), Value.NOTHING, false))));
-        assertThat(Values.textMapOf(refresh(fleet, unlabeled).values(), "labels")).isEqualTo(Map.of("theirs", "1"));
+        fleet.context.run(update(
+                unlabeled, List.of(new Difference("labels[\"team\"]", Values.text("blue"), Value.NOTHING, false))));
+        assertThat(Values.textMapOf(refresh(fleet, unlabeled).values(), "labels"))
+                .isEqualTo(Map.of("theirs", "1"));
     }
 
     @Test
@@ -176,7 +177,8 @@ class ServiceLifecycleTest {
                         "services",
                         "web",
                         service -> ((ObjectNode) service.path("Spec").path("Labels")).removeAll());
-        assertThat(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(1)))).isInstanceOf(Observed.Foreign.class);
+        assertThat(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(1))))
+                .isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.context.run(create(spec(1)))).hasMessageContaining("it was not created by skep");
         fleet.context.run(type.planSteps(new Change.Delete(WEB, spec(1), "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("services")).hasSize(1);
@@ -196,7 +198,9 @@ class ServiceLifecycleTest {
 
         Observed found = fleet.context.adopt(type, WEB, spec(1), "web");
 
-        assertThat(found).isInstanceOf(Observed.Present.class).isEqualTo(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(1))));
+        assertThat(found)
+                .isInstanceOf(Observed.Present.class)
+                .isEqualTo(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(1))));
         assertThat(fleet.engine("a").writes()).hasSize(writes);
         fleet.context.run(type.planSteps(new Change.Update(WEB, spec(1), spec(2), List.of()), new FakePlanContext()));
         fleet.context.forget(WEB);
@@ -209,7 +213,8 @@ class ServiceLifecycleTest {
         fleet.context.run(create(spec(3)));
         fleet.context.run(type.planSteps(new Change.Delete(WEB, spec(3), "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("services")).isEmpty();
-        assertThat(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(3)))).isEqualTo(new Observed.Absent());
+        assertThat(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(3))))
+                .isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -252,8 +257,8 @@ class ServiceLifecycleTest {
         Fleet fleet = fleet();
         fleet.context.run(create(spec(1).with("port", new Items(List.of(port("host"))))));
         assertThat(fleet.context.lines())
-                .contains(
-                        "warning: service web converged, but port 8080 does not respond on a." + " Check that the application listens on port 80");
+                .contains("warning: service web converged, but port 8080 does not respond on a."
+                        + " Check that the application listens on port 80");
     }
 
     @Test
@@ -271,7 +276,8 @@ class ServiceLifecycleTest {
     void uses_readable_probe_commands() {
         assertThat(ConnectivityCheck.tcpProbeCommand("10.0.0.10", 8080))
                 .hasToString("timeout 3 bash -c 'exec 3<>/dev/tcp/10.0.0.10/8080'");
-        assertThat(ConnectivityCheck.ipvsCheckCommand()).hasToString("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs");
+        assertThat(ConnectivityCheck.ipvsCheckCommand())
+                .hasToString("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs");
         assertThat(ConnectivityCheck.ipvsCheckCommand().mutates()).isFalse();
     }
 
@@ -280,9 +286,8 @@ class ServiceLifecycleTest {
                 .byHand(
                         "services",
                         "web",
-                        service -> service.set(
-                                "UpdateStatus",
-                                EngineJson.object().put("State", state)));
+                        service ->
+                                service.set("UpdateStatus", EngineJson.object().put("State", state)));
     }
 
     private static Fleet fleet() throws Exception {

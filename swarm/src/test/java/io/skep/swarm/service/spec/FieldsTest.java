@@ -45,7 +45,8 @@ class FieldsTest {
         assertThat(service.at(field.pointer()).isMissingNode()).isFalse();
         ObjectNode reparsed = (ObjectNode) EngineJson.parse(EngineJson.write(service));
         assertThat(ServiceSchema.FIELDS.read(reparsed, spec, Entries.NONE)).isEqualTo(spec);
-        assertThat(ServiceSchema.FIELDS.read(reparsed, Entries.NONE, Entries.NONE)).isEqualTo(spec);
+        assertThat(ServiceSchema.FIELDS.read(reparsed, Entries.NONE, Entries.NONE))
+                .isEqualTo(spec);
     }
 
     @ParameterizedTest
@@ -54,7 +55,8 @@ class FieldsTest {
         ObjectNode service = EngineJson.object();
         Value defaultValue = field.attribute().otherwise();
 
-        ServiceSchema.FIELDS.write(service, defaultValue instanceof Value.Nothing ? Entries.NONE : spec(field, defaultValue));
+        ServiceSchema.FIELDS.write(
+                service, defaultValue instanceof Value.Nothing ? Entries.NONE : spec(field, defaultValue));
 
         assertThat(service.isEmpty()).isTrue();
     }
@@ -81,7 +83,8 @@ class FieldsTest {
 
     @Test
     void field_pointers_and_paths_are_unique() {
-        assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::pointer)).doesNotHaveDuplicates();
+        assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::pointer))
+                .doesNotHaveDuplicates();
         assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::path)).doesNotHaveDuplicates();
     }
 
@@ -132,11 +135,13 @@ class FieldsTest {
                     .blocks()
                     .forEach(nested -> nested.schema()
                             .attributes()
-                            .forEach(attribute -> schemaPaths.add(block.name() + "." + nested.name() + "." + attribute.name())));
+                            .forEach(attribute ->
+                                    schemaPaths.add(block.name() + "." + nested.name() + "." + attribute.name())));
         });
         assertThat(schemaPaths)
-                .containsAll(
-                        ServiceSchema.FIELDS.rows().stream().map(MappedField::path).toList());
+                .containsAll(ServiceSchema.FIELDS.rows().stream()
+                        .map(MappedField::path)
+                        .toList());
     }
 
     private static Value sample(MappedField field) {

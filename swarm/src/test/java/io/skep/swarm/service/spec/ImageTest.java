@@ -175,11 +175,13 @@ class ImageTest {
         setPlatform(fleet, "b", "x86_64");
         fleet.engine("a").registry().stubImage(NAME, FIRST, "linux/arm64", "unknown/unknown");
 
-        Diagnostic error = pin(fleet, spec(NAME), Optional.empty()).diagnostics().getFirst();
+        Diagnostic error =
+                pin(fleet, spec(NAME), Optional.empty()).diagnostics().getFirst();
 
         assertThat(error.severity()).isEqualTo(Severity.ERROR);
         assertThat(error.detail())
-                .isEqualTo("service.web (main.hcl:7:1): image " + NAME + " supports only linux/arm64, but a is linux/amd64, b is linux/amd64.");
+                .isEqualTo("service.web (main.hcl:7:1): image " + NAME
+                        + " supports only linux/arm64, but a is linux/amd64, b is linux/amd64.");
     }
 
     @Test
@@ -189,7 +191,8 @@ class ImageTest {
         setPlatform(fleet, "b", "aarch64");
         fleet.engine("a").registry().stubImage(NAME, FIRST, "linux/amd64");
 
-        Diagnostic warning = pin(fleet, spec(NAME), Optional.empty()).diagnostics().getFirst();
+        Diagnostic warning =
+                pin(fleet, spec(NAME), Optional.empty()).diagnostics().getFirst();
         assertThat(warning.severity()).isEqualTo(Severity.WARNING);
         assertThat(warning.detail()).contains("b is linux/arm64").doesNotContain("a is");
         assertThat(warning.hint())

@@ -44,7 +44,8 @@ class NetworkMapperTest {
     void removes_deleted_aliases_and_keeps_the_order() {
         ObjectNode task = EngineJson.object();
         NetworkMapper.write(task, SPEC, IDS, Set.of());
-        List<String> before = ObservedValues.texts(task.path("Networks")).stream().toList();
+        List<String> before =
+                ObservedValues.texts(task.path("Networks")).stream().toList();
         Entries plain = NetworkMapper.normalize(Entries.NONE
                 .with("networks", Values.texts(List.of()))
                 .with(

@@ -258,7 +258,11 @@ class ServiceDocumentTest {
     void removes_fields_deleted_from_the_spec() {
         ObjectNode current = patch(EngineJson.object(), REDIS_SPEC.with("user", Values.text("redis")));
         Entries removed = RemovedFields.of(List.of(
-                removal("user"), removal("update.delay"), removal("health.interval"), removal("labels[\"tier\"]"), removal("wait")));
+                removal("user"),
+                removal("update.delay"),
+                removal("health.interval"),
+                removal("labels[\"tier\"]"),
+                removal("wait")));
         RemovedFields.removeFrom(current, removed);
         Entries health = Entries.NONE.with("command", Values.texts(List.of("redis-cli", "ping")));
         String after = EngineJson.write(patch(

@@ -44,7 +44,8 @@ class SecurityConverterTest {
         assertThat(stack.webAttribute("privileges")).isEqualTo("null");
         assertThat(stack.messages())
                 .containsExactly(
-                        "compose.yaml:4:20: Ignored in a swarm; \"services.web.security_opt\": Swarm services do not support the option \"" + option + "\".");
+                        "compose.yaml:4:20: Ignored in a swarm; \"services.web.security_opt\": Swarm services do not support the option \""
+                                + option + "\".");
     }
 
     @Test
@@ -54,7 +55,8 @@ class SecurityConverterTest {
                 .withFile("deploy/a.yaml", "services: { web: { image: nginx, security_opt: [\"seccomp:own.json\"] } }")
                 .withFile("deploy/own.json", "own");
 
-        assertThat(stack.webAttribute("privileges")).isEqualTo("{ seccomp = { mode = \"custom\", profile = \"own\" } }");
+        assertThat(stack.webAttribute("privileges"))
+                .isEqualTo("{ seccomp = { mode = \"custom\", profile = \"own\" } }");
     }
 
     @Test

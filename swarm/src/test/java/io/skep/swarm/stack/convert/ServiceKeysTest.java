@@ -118,7 +118,9 @@ class ServiceKeysTest {
         StackFixture without = stackOf(key.without());
         Map<String, Entries> specs = specs(with);
 
-        assertThat(with.diagnostics().hasErrors()).as(with.messages().toString()).isFalse();
+        assertThat(with.diagnostics().hasErrors())
+                .as(with.messages().toString())
+                .isFalse();
         assertThat(specs.equals(specs(without)) && with.messages().equals(without.messages()))
                 .as("whether the key has no effect")
                 .isFalse();

@@ -56,7 +56,9 @@ public final class AddressReader {
         }
         return name.source() instanceof Variable root
                 ? root.name().equals("module")
-                : name.source() instanceof GetAttribute parent && parent.name().equals("module") && isModule(parent.source());
+                : name.source() instanceof GetAttribute parent
+                        && parent.name().equals("module")
+                        && isModule(parent.source());
     }
 
     /**
@@ -106,8 +108,8 @@ public final class AddressReader {
         String kind = keyword;
         BlockType type = Optional.ofNullable(types.get(keyword)).orElseGet(() -> findDeclaringType(kind));
         if (type == null) {
-            Diagnostic diagnostic =
-                    Diagnostic.error("Invalid address", "There is no block type \"" + keyword + "\".", expression.range());
+            Diagnostic diagnostic = Diagnostic.error(
+                    "Invalid address", "There is no block type \"" + keyword + "\".", expression.range());
             evaluation.report(NameSuggester.hint(keyword, types.keySet())
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
@@ -116,7 +118,8 @@ public final class AddressReader {
         String name = Declarations.SINGLETON_NAME;
         if (type.hasLabel()) {
             if (!(steps.peek() instanceof GetAttribute access)) {
-                return reportInvalid("Expected a name after \"" + keyword + "\", as in " + keyword + ".web.", expression);
+                return reportInvalid(
+                        "Expected a name after \"" + keyword + "\", as in " + keyword + ".web.", expression);
             }
             name = access.name();
             steps.pop();
@@ -211,7 +214,8 @@ public final class AddressReader {
                     Value.Entries _,
                     Value.Later _,
                     Value.Secret _,
-                    Value.Masked _ -> reportInvalid("A key must be a string or a number that is known at plan time.", expression);
+                    Value.Masked _ ->
+                reportInvalid("A key must be a string or a number that is known at plan time.", expression);
         };
     }
 

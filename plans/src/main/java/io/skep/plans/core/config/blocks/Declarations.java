@@ -11,27 +11,19 @@ import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.NameSuggester;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /** The unevaluated declarations of a topology's documents, indexed by kind and name. */
 public final class Declarations {
     /** The resource name of a block without a label, as in {@code swarm.cluster}. */
     public static final String SINGLETON_NAME = "cluster";
-
 
     private static final List<String> BUILT_IN_BLOCK_TYPES =
             List.of("skep", "variable", "locals", "output", "module", "moved", "removed", "import", "check", "policy");
@@ -57,7 +49,8 @@ public final class Declarations {
     }
 
     private void warnAboutForEach(Body body) {
-        body.attribute("for_each").ifPresent(forEach -> BareNumbers.warnAboutLostSpelling(forEach.expression(), diagnostics::add));
+        body.attribute("for_each")
+                .ifPresent(forEach -> BareNumbers.warnAboutLostSpelling(forEach.expression(), diagnostics::add));
         body.blocks().forEach(block -> warnAboutForEach(block.body()));
     }
 
@@ -117,7 +110,8 @@ public final class Declarations {
         for (AttributeSyntax attribute : body.attributes()) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unexpected attribute",
-                    "Only blocks are allowed at the top level of a topology, but \"" + attribute.name() + "\" is an attribute.",
+                    "Only blocks are allowed at the top level of a topology, but \"" + attribute.name()
+                            + "\" is an attribute.",
                     attribute.nameRange());
             diagnostics.add(NameSuggester.hint(attribute.name(), knownBlockTypes())
                     .map(diagnostic::withHint)
@@ -197,7 +191,8 @@ public final class Declarations {
         if (block.labels().size() != 1) {
             diagnostics.error(
                     "Wrong number of labels",
-                    "The \"" + block.type() + "\" block requires exactly one label, its name: " + block.type() + " \"NAME\" { ... }.",
+                    "The \"" + block.type() + "\" block requires exactly one label, its name: " + block.type()
+                            + " \"NAME\" { ... }.",
                     block.header());
             return;
         }
@@ -225,7 +220,8 @@ public final class Declarations {
     }
 
     private void reportDuplicate(Block block, SourceRange existing) {
-        diagnostics.error("Duplicate block", block.title() + " is already declared at " + existing + ".", block.header());
+        diagnostics.error(
+                "Duplicate block", block.title() + " is already declared at " + existing + ".", block.header());
     }
 
     private Set<String> knownBlockTypes() {

@@ -29,7 +29,8 @@ import java.util.TreeMap;
 public final class StateBlock {
     private static final String ENCRYPTION = "encryption";
     private static final Set<String> KEY_ATTRIBUTES = Set.of("passphrase", "passphrase_file", "program");
-    private static final Set<String> ENCRYPTION_ATTRIBUTES = Set.of("passphrase", "passphrase_file", "program", "enforced");
+    private static final Set<String> ENCRYPTION_ATTRIBUTES =
+            Set.of("passphrase", "passphrase_file", "program", "enforced");
 
     private final EvaluationState evaluation;
     private final Scope scope;
@@ -79,11 +80,12 @@ public final class StateBlock {
         TreeMap<String, String> attributes = new TreeMap<>();
         block.body()
                 .blocks()
-                .forEach(nested -> evaluation.report(
-                        Diagnostic.error("Unknown block", block.title() + " does not accept nested blocks.", nested.header())));
+                .forEach(nested -> evaluation.report(Diagnostic.error(
+                        "Unknown block", block.title() + " does not accept nested blocks.", nested.header())));
         block.body()
                 .attributes()
-                .forEach(attribute -> readString(attribute, false).ifPresent(text -> attributes.put(attribute.name(), text)));
+                .forEach(attribute ->
+                        readString(attribute, false).ifPresent(text -> attributes.put(attribute.name(), text)));
         return new StateSettings.BackendConfig(block.type(), attributes);
     }
 
@@ -148,7 +150,8 @@ public final class StateBlock {
      *     must not be sensitive
      */
     private Optional<String> readString(AttributeSyntax attribute, boolean mustBeSensitive) {
-        Optional<Value> value = evaluate(attribute).filter(candidate -> !(OpaqueValues.reveal(candidate) instanceof Nothing));
+        Optional<Value> value =
+                evaluate(attribute).filter(candidate -> !(OpaqueValues.reveal(candidate) instanceof Nothing));
         if (value.isEmpty()) {
             return Optional.empty();
         }
@@ -167,7 +170,8 @@ public final class StateBlock {
                                     attribute.expression().range()));
             return Optional.empty();
         }
-        Optional<String> text = Conversions.toText(OpaqueValues.reveal(value.get())).map(Text::text);
+        Optional<String> text =
+                Conversions.toText(OpaqueValues.reveal(value.get())).map(Text::text);
         if (text.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",

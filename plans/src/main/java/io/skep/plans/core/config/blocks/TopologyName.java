@@ -18,7 +18,6 @@ public final class TopologyName {
 
     private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
 
-
     private final List<Block> skepBlocks;
     private final EvaluationState evaluation;
 
@@ -33,7 +32,6 @@ public final class TopologyName {
     public String resolve(Path directory, String workspace) {
         return StateSettings.nameInWorkspace(resolve(directory).text(), workspace);
     }
-
 
     /** Returns the declared name, or else the directory's. */
     public StateSettings.Name resolve(Path directory) {
@@ -63,5 +61,4 @@ public final class TopologyName {
         String sanitized = name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
         return sanitized.isEmpty() ? "topology" : StateSettings.truncate(sanitized, 63);
     }
-
 }

@@ -32,7 +32,6 @@ import java.util.function.Supplier;
 /** A top-level block and its instances. The instances are evaluated lazily, on first use. */
 final class BlockInstances {
 
-
     static final Set<String> META_ARGUMENTS = Set.of("for_each", "count", "depends_on");
 
     private final BlockType type;
@@ -86,7 +85,9 @@ final class BlockInstances {
     }
 
     private String name() {
-        return block.labels().isEmpty() ? Declarations.SINGLETON_NAME : block.labels().getFirst().text();
+        return block.labels().isEmpty()
+                ? Declarations.SINGLETON_NAME
+                : block.labels().getFirst().text();
     }
 
     /** Returns the instances. Reports errors and returns empty if any instance is invalid. */
@@ -107,7 +108,9 @@ final class BlockInstances {
      */
     Optional<Address> address(String key) {
         if (addressesByKey.isEmpty()) {
-            addresses().forEach(address -> address.key().ifPresent(instanceKey -> addressesByKey.put(instanceKey, address)));
+            addresses()
+                    .forEach(address ->
+                            address.key().ifPresent(instanceKey -> addressesByKey.put(instanceKey, address)));
         }
         return Optional.ofNullable(addressesByKey.get(key));
     }
@@ -178,8 +181,8 @@ final class BlockInstances {
             TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
             dependencies.addAll(iteration.dependencies());
             dependencies.addAll(body.dependencies());
-            decoded.ifPresent(values ->
-                    computed.add(applyLifecycle(new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE), iteration.scope())));
+            decoded.ifPresent(values -> computed.add(applyLifecycle(
+                    new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE), iteration.scope())));
         }
         return valid ? Optional.of(computed) : Optional.empty();
     }
@@ -194,7 +197,8 @@ final class BlockInstances {
             return true; // the blocks that a dynamic block generates depend on its values
         }
         Diagnostics diagnostics = new Diagnostics();
-        SchemaDecoder.decode(body, type.schema(), block.title(), block.header(), META_ARGUMENTS, _ -> Optional.empty(), diagnostics);
+        SchemaDecoder.decode(
+                body, type.schema(), block.title(), block.header(), META_ARGUMENTS, _ -> Optional.empty(), diagnostics);
         diagnostics.forEach(evaluation::report);
         return !diagnostics.hasErrors();
     }
@@ -210,7 +214,8 @@ final class BlockInstances {
                 instance.address() + "." + LifecycleReader.BLOCK_TYPE,
                 block.header(),
                 evaluation,
-                () -> Optional.of(lifecycleReader.read(block, type.schema(), instanceScope, instance.referenceValue(type.outputs()))));
+                () -> Optional.of(lifecycleReader.read(
+                        block, type.schema(), instanceScope, instance.referenceValue(type.outputs()))));
         return lifecycle
                 .find()
                 .map(evaluated -> instance.withLifecycle(evaluated, lifecycle.dependencies()))

@@ -58,7 +58,11 @@ final class DirectivesReader {
     }
 
     DirectivesReader(
-            EvaluationState evaluation, AddressReader addressReader, Scope scope, ModuleLocation location, Collector collector) {
+            EvaluationState evaluation,
+            AddressReader addressReader,
+            Scope scope,
+            ModuleLocation location,
+            Collector collector) {
         this.location = location;
         this.collector = collector;
         this.evaluation = evaluation;
@@ -79,8 +83,8 @@ final class DirectivesReader {
         checkBlocks.forEach((name, block) -> {
             AllowedNames.check(block, Set.of(), Set.of("assert"), evaluation);
             if (block.body().blocks("assert").isEmpty()) {
-                evaluation.report(
-                        Diagnostic.error("Missing block", "A check block requires at least one assert { ... } block.", block.header()));
+                evaluation.report(Diagnostic.error(
+                        "Missing block", "A check block requires at least one assert { ... } block.", block.header()));
             }
             collector.checks.add(
                     new Check(location.qualify(name), new ConditionReader(evaluation).readAll(block, "assert", scope)));
@@ -108,7 +112,8 @@ final class DirectivesReader {
         String sourceLocation = block.header().toString();
         if (!from.get().type().name().equals(to.get().type().name())) {
             reportInvalid(
-                    "Cannot move a resource of type " + from.get().type().name() + " to an address of type " + to.get().type().name() + ".",
+                    "Cannot move a resource of type " + from.get().type().name() + " to an address of type "
+                            + to.get().type().name() + ".",
                     block);
         } else if (from.get().address().equals(to.get().address())) {
             reportInvalid("Cannot move " + from.get().address() + " to itself.", block);
@@ -144,7 +149,9 @@ final class DirectivesReader {
     private Optional<Address> readModuleAddress(Block block, String name) {
         Optional<Expression> expression = requireAttribute(block, name).map(AttributeSyntax::expression);
         if (expression.isPresent() && !addressReader.isModule(expression.get())) {
-            reportInvalid("A module can be moved only to another module, but \"" + name + "\" is not a module address.", block);
+            reportInvalid(
+                    "A module can be moved only to another module, but \"" + name + "\" is not a module address.",
+                    block);
             return Optional.empty();
         }
         return expression.flatMap(each -> addressReader.readModuleAddress(each, scope));
@@ -196,14 +203,16 @@ final class DirectivesReader {
                                 to.get().address(),
                                 new Import(id.get(), block.header().toString()));
                         if (existing != null) {
-                            reportInvalid(to.get().address() + " is already imported at " + existing.location() + ".", block);
+                            reportInvalid(
+                                    to.get().address() + " is already imported at " + existing.location() + ".", block);
                         }
                     }
                 }));
     }
 
     private Optional<Target> readTarget(Block block, String name, Scope addressScope) {
-        Optional<Target> target = requireAttribute(block, name).flatMap(each -> addressReader.read(each.expression(), addressScope));
+        Optional<Target> target =
+                requireAttribute(block, name).flatMap(each -> addressReader.read(each.expression(), addressScope));
         if (target.isPresent() && !target.get().readPath().isEmpty()) {
             reportInvalid("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
             return Optional.empty();
@@ -213,7 +222,9 @@ final class DirectivesReader {
                 .isEmpty();
         if (!isPrimaryResource && !block.type().equals("import")) {
             reportInvalid(
-                    target.get().address() + " belongs to the " + target.get().type().name() + " block that declares it. Use the address of that block instead.",
+                    target.get().address() + " belongs to the "
+                            + target.get().type().name()
+                            + " block that declares it. Use the address of that block instead.",
                     block);
             return Optional.empty();
         }

@@ -35,7 +35,6 @@ import java.util.TreeMap;
  */
 final class DynamicBlocks {
 
-
     private static final Set<String> ATTRIBUTES = Set.of("for_each", "iterator", "labels");
     private static final Set<String> BLOCKS = Set.of("content");
     private static final int MAX_BLOCKS = 10_000;
@@ -92,7 +91,8 @@ final class DynamicBlocks {
         Optional<AttributeSyntax> forEach = dynamic.body().attribute("for_each");
         if (content.isEmpty() || forEach.isEmpty()) {
             if (forEach.isEmpty()) {
-                reportError("Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
+                reportError(
+                        "Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
             }
             return List.of();
         }
@@ -102,8 +102,8 @@ final class DynamicBlocks {
         evaluateElements(forEach.get(), scope).forEach(element -> {
             Scope elementScope = scope.withValues(Map.of(iterator, element));
             evaluateLabels(dynamic, elementScope)
-                    .ifPresent(labels -> blocks.add(
-                            copyBlock(dynamic, type, labels, expandBody(content.get().body(), elementScope, true))));
+                    .ifPresent(labels -> blocks.add(copyBlock(
+                            dynamic, type, labels, expandBody(content.get().body(), elementScope, true))));
         });
         return blocks;
     }
@@ -114,7 +114,8 @@ final class DynamicBlocks {
         if (dynamic.labels().size() != 1) {
             reportError(
                     "Wrong number of labels",
-                    "A dynamic block requires exactly one label, the type of block to generate: " + "dynamic \"mount\" { ... }.",
+                    "A dynamic block requires exactly one label, the type of block to generate: "
+                            + "dynamic \"mount\" { ... }.",
                     dynamic.header());
             return Optional.empty();
         }
@@ -165,7 +166,8 @@ final class DynamicBlocks {
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Masked _ ->
                 reportError(
                         "Invalid for_each",
-                        "\"for_each\" must be a list, a set or a map, but is " + ValuePrinter.describeType(value.get()) + ".",
+                        "\"for_each\" must be a list, a set or a map, but is " + ValuePrinter.describeType(value.get())
+                                + ".",
                         expression.range());
             case Value.Secret _ ->
                 reportError(
@@ -179,7 +181,10 @@ final class DynamicBlocks {
                         expression.range());
         }
         if (elements.size() > MAX_BLOCKS) {
-            reportError("Invalid for_each", "A dynamic block can generate at most " + MAX_BLOCKS + " blocks.", expression.range());
+            reportError(
+                    "Invalid for_each",
+                    "A dynamic block can generate at most " + MAX_BLOCKS + " blocks.",
+                    expression.range());
             return List.of();
         }
         return elements;
@@ -204,8 +209,8 @@ final class DynamicBlocks {
         List<Label> labels = new ArrayList<>();
         for (Expression item : list.items()) {
             Optional<Value> value = evaluation.evaluate(item, scope);
-            Optional<Value.Text> text =
-                    value.filter(candidate -> !OpaqueValues.isUnknown(candidate)).flatMap(Conversions::toText);
+            Optional<Value.Text> text = value.filter(candidate -> !OpaqueValues.isUnknown(candidate))
+                    .flatMap(Conversions::toText);
             if (text.isEmpty()) {
                 reportError("Invalid labels", "A label must be a string that is known at plan time.", item.range());
                 return Optional.empty();

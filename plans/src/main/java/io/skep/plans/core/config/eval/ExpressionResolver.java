@@ -112,7 +112,8 @@ public final class ExpressionResolver {
 
     private Value output(Origin origin) {
         return outputs.output(Address.parse(origin.resource()), origin.output())
-                .orElseThrow(() -> new MissingOutput("The output \"" + origin.output() + "\" of " + origin.resource() + " is required but not known. Run `skep plan` again."));
+                .orElseThrow(() -> new MissingOutput("The output \"" + origin.output() + "\" of " + origin.resource()
+                        + " is required but not known. Run `skep plan` again."));
     }
 
     private Value resolveSecret(Source source) {
@@ -130,7 +131,9 @@ public final class ExpressionResolver {
     private Value requireVariable(String name) {
         Value value = variables.get(name);
         if (value == null) {
-            throw new UserError("The sensitive variable \"" + name + "\" is required, and skep does not store its value." + " Set it again with -var " + name + "=... or SKEP_VAR_" + name + ".");
+            throw new UserError(
+                    "The sensitive variable \"" + name + "\" is required, and skep does not store its value."
+                            + " Set it again with -var " + name + "=... or SKEP_VAR_" + name + ".");
         }
         return value;
     }
@@ -142,6 +145,9 @@ public final class ExpressionResolver {
         Scope scope = Scope.ofValues(resolve(source.captured()).entries());
         return expression
                 .flatMap(parsed -> Evaluator.forReevaluation(functions).evaluate(parsed, scope, diagnostics))
-                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: " + diagnostics.list().stream().map(problem -> problem.summary() + "; " + problem.detail()).collect(Collectors.joining(" "))));
+                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: "
+                        + diagnostics.list().stream()
+                                .map(problem -> problem.summary() + "; " + problem.detail())
+                                .collect(Collectors.joining(" "))));
     }
 }

@@ -67,7 +67,8 @@ public final class ExpressionSession {
         Optional<Expression> parsed = HclSyntax.parseExpression(source, diagnostics);
         return diagnostics.hasErrors()
                 ? new EvaluationResult(Optional.empty(), diagnostics.list())
-                : parsed.map(this::evaluate).orElseGet(() -> new EvaluationResult(Optional.empty(), diagnostics.list()));
+                : parsed.map(this::evaluate)
+                        .orElseGet(() -> new EvaluationResult(Optional.empty(), diagnostics.list()));
     }
 
     /** Evaluates an expression. */

@@ -48,7 +48,8 @@ final class LifecycleReader {
      * @param instances maps a block's address without a key to its instances, or to an empty list if there is no such
      *     block
      */
-    LifecycleReader(EvaluationState evaluation, AddressReader addressReader, Function<Address, List<Address>> instances) {
+    LifecycleReader(
+            EvaluationState evaluation, AddressReader addressReader, Function<Address, List<Address>> instances) {
         this.evaluation = evaluation;
         this.addressReader = addressReader;
         this.instances = instances;
@@ -63,7 +64,9 @@ final class LifecycleReader {
         blocks.stream()
                 .skip(1)
                 .forEach(duplicate -> evaluation.report(Diagnostic.error(
-                        "Duplicate block", parent.title() + " may have only one \"lifecycle\" block.", duplicate.header())));
+                        "Duplicate block",
+                        parent.title() + " may have only one \"lifecycle\" block.",
+                        duplicate.header())));
         Block block = blocks.getFirst();
         AllowedNames.check(block, ATTRIBUTES, BLOCKS, evaluation);
         Scope selfScope = scope.withValues(Map.of("self", self));
@@ -76,7 +79,8 @@ final class LifecycleReader {
                 readFlag(block, "prevent_destroy", selfScope),
                 ignoresAll,
                 ignoresAll ? List.of() : readIgnoredPaths(block, schema, selfScope),
-                readFlag(block, "create_before_destroy", selfScope) instanceof Value.Bool(boolean createFirst) && createFirst,
+                readFlag(block, "create_before_destroy", selfScope) instanceof Value.Bool(boolean createFirst)
+                        && createFirst,
                 readTriggers(block, selfScope),
                 conditions.readAll(block, "precondition", selfScope),
                 conditions.readAll(block, "postcondition", selfScope),
@@ -95,7 +99,8 @@ final class LifecycleReader {
         if (value.isPresent() && flagValue.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
-                    "\"" + name + "\" must be true or false" + (value.get() instanceof Value.Later ? ", but its value is known only after apply." : "."),
+                    "\"" + name + "\" must be true or false"
+                            + (value.get() instanceof Value.Later ? ", but its value is known only after apply." : "."),
                     attribute.orElseThrow().expression().range()));
         }
         return flagValue.orElse(Values.bool(false));
@@ -133,8 +138,8 @@ final class LifecycleReader {
                         ? allInstances
                         : allInstances.stream().filter(target.address()::equals).toList();
                 if (matching.isEmpty()) {
-                    evaluation.report(
-                            Diagnostic.error("Unknown resource", "There is no " + target.address() + ".", item.range()));
+                    evaluation.report(Diagnostic.error(
+                            "Unknown resource", "There is no " + target.address() + ".", item.range()));
                 }
                 String path = target.readPath().isEmpty()
                         ? ""

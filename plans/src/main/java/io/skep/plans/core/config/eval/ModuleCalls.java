@@ -82,10 +82,11 @@ final class ModuleCalls {
                         .toList());
             case KEYED -> {
                 TreeMap<String, Value> byKey = new TreeMap<>();
-                boolean hasSelectedInstance =
-                        instances.stream().anyMatch(call -> call.address().plainKey().equals(selected));
+                boolean hasSelectedInstance = instances.stream()
+                        .anyMatch(call -> call.address().plainKey().equals(selected));
                 instances.stream()
-                        .filter(call -> !hasSelectedInstance || call.address().plainKey().equals(selected))
+                        .filter(call -> !hasSelectedInstance
+                                || call.address().plainKey().equals(selected))
                         .forEach(call -> byKey.put(
                                 call.address().plainKey().orElse(""),
                                 call.module().outputs(Optional.empty())));
@@ -100,7 +101,9 @@ final class ModuleCalls {
         Optional<Declarations> declarations = directory.flatMap(parent::declarations);
         if (directory.isPresent() && declarations.isEmpty()) {
             return reportError(
-                    "Module not found", "The directory " + directory.get() + " contains no *.hcl file or other topology file.", "source");
+                    "Module not found",
+                    "The directory " + directory.get() + " contains no *.hcl file or other topology file.",
+                    "source");
         }
         if (declarations.isEmpty() || !validateArguments(declarations.get())) {
             return Optional.empty();
@@ -111,8 +114,10 @@ final class ModuleCalls {
             for (Repetition.Iteration iteration : iterations) {
                 TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
                 dependencies.addAll(iteration.dependencies());
-                ModuleLocation location = parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
-                instances.add(new Call(iteration.address(), parent.createChild(location, declarations.get(), arguments(iteration))));
+                ModuleLocation location =
+                        parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
+                instances.add(new Call(
+                        iteration.address(), parent.createChild(location, declarations.get(), arguments(iteration))));
             }
             return instances;
         });
@@ -122,8 +127,8 @@ final class ModuleCalls {
         TreeMap<String, VariableValue> arguments = new TreeMap<>();
         block.body().attributes().stream()
                 .filter(attribute -> !META_ARGUMENTS.contains(attribute.name()))
-                .forEach(attribute ->
-                        arguments.put(attribute.name(), new VariableValue.ModuleArgument(attribute.expression(), iteration.scope())));
+                .forEach(attribute -> arguments.put(
+                        attribute.name(), new VariableValue.ModuleArgument(attribute.expression(), iteration.scope())));
         return arguments;
     }
 
@@ -149,7 +154,8 @@ final class ModuleCalls {
         if (parent.location().isWithin(directory)) {
             return reportError(
                     "Recursive module call",
-                    "The module in " + (directory.isEmpty() ? "the topology's directory" : "the directory " + directory) + " calls itself, directly or indirectly.",
+                    "The module in " + (directory.isEmpty() ? "the topology's directory" : "the directory " + directory)
+                            + " calls itself, directly or indirectly.",
                     "source");
         }
         return Optional.of(directory);

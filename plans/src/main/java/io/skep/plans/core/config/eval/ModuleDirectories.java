@@ -27,7 +27,8 @@ public final class ModuleDirectories {
      * @param loader returns the source files of a directory, with names prefixed by its path, or none if the directory
      *     does not exist
      */
-    public ModuleDirectories(Function<String, List<SourceFile>> loader, Function<List<SourceFile>, Declarations> parser) {
+    public ModuleDirectories(
+            Function<String, List<SourceFile>> loader, Function<List<SourceFile>, Declarations> parser) {
         this.loader = loader;
         this.parser = parser;
     }

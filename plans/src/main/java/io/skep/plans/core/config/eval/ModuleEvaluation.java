@@ -33,7 +33,12 @@ import java.util.TreeSet;
 final class ModuleEvaluation {
 
     /** The context that all modules of a topology share. */
-    record SharedContext(Path directory, String workspace, List<BlockType> types, ModuleDirectories directories, EvaluationState evaluation) {}
+    record SharedContext(
+            Path directory,
+            String workspace,
+            List<BlockType> types,
+            ModuleDirectories directories,
+            EvaluationState evaluation) {}
 
     private final SharedContext shared;
     private final ModuleLocation location;
@@ -47,7 +52,11 @@ final class ModuleEvaluation {
     private final DependsOn dependsOn;
     private final Scope scope;
 
-    ModuleEvaluation(SharedContext shared, ModuleLocation location, Declarations declarations, Map<String, VariableValue> variableValues) {
+    ModuleEvaluation(
+            SharedContext shared,
+            ModuleLocation location,
+            Declarations declarations,
+            Map<String, VariableValue> variableValues) {
         this.shared = shared;
         this.location = location;
         this.declarations = declarations;
@@ -80,7 +89,8 @@ final class ModuleEvaluation {
     }
 
     /** Creates the evaluation of a child module. */
-    ModuleEvaluation createChild(ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
+    ModuleEvaluation createChild(
+            ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
         return new ModuleEvaluation(shared, childLocation, childDeclarations, variableValues);
     }
 
@@ -114,7 +124,8 @@ final class ModuleEvaluation {
     /** Returns the addresses of all resources in this module and its descendants. */
     SortedSet<Address> addresses() {
         TreeSet<Address> addresses = new TreeSet<>();
-        blocks.values().forEach(blocksByName -> blocksByName.values().forEach(block -> addresses.addAll(block.addresses())));
+        blocks.values()
+                .forEach(blocksByName -> blocksByName.values().forEach(block -> addresses.addAll(block.addresses())));
         modules.values().forEach(calls -> addresses.addAll(calls.addresses()));
         return addresses;
     }
@@ -168,7 +179,8 @@ final class ModuleEvaluation {
                     .getOrDefault(type.name(), new TreeMap<>())
                     .forEach((name, block) -> blocksByName.put(
                             name,
-                            new BlockInstances(type, block, location, this::scope, evaluation, dependsOn, lifecycleReader)));
+                            new BlockInstances(
+                                    type, block, location, this::scope, evaluation, dependsOn, lifecycleReader)));
             blocks.put(type.name(), blocksByName);
             BlockInstances singleton = blocksByName.get(Declarations.SINGLETON_NAME);
             if (type.hasLabel()) {

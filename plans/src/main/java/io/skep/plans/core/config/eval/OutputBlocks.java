@@ -40,7 +40,9 @@ final class OutputBlocks {
     SortedMap<String, Lazy<Value>> lazyValues(SortedMap<String, Block> blocks) {
         TreeMap<String, Lazy<Value>> values = new TreeMap<>();
         blocks.forEach((name, block) -> values.put(
-                name, new Lazy<>(location.qualify("output." + name), block.header(), evaluation, () -> evaluate(name, block))));
+                name,
+                new Lazy<>(
+                        location.qualify("output." + name), block.header(), evaluation, () -> evaluate(name, block))));
         return values;
     }
 
@@ -60,8 +62,8 @@ final class OutputBlocks {
         }
         Optional<AttributeSyntax> attribute = block.body().attribute("value");
         if (attribute.isEmpty()) {
-            evaluation.report(
-                    Diagnostic.error("Missing attribute", "An output requires the attribute \"value\".", block.header()));
+            evaluation.report(Diagnostic.error(
+                    "Missing attribute", "An output requires the attribute \"value\".", block.header()));
             return Optional.empty();
         }
         boolean sensitive = new ConstantFlag("sensitive", false).read(block, evaluation);
@@ -70,7 +72,8 @@ final class OutputBlocks {
         if (location.isRoot() && value.isPresent() && !sensitive && OpaqueValues.containsSecret(value.get())) {
             evaluation.report(Diagnostic.error(
                             "Output refers to sensitive values",
-                            "The output \"" + name + "\" contains a sensitive value, so it must be marked as sensitive.",
+                            "The output \"" + name
+                                    + "\" contains a sensitive value, so it must be marked as sensitive.",
                             expression.range())
                     .withHint("Add sensitive = true to the block."));
         }

@@ -49,8 +49,9 @@ public final class Policy {
         int previousCount = sharedDiagnostics.list().size();
         AllowedNames.check(block, ATTRIBUTES, Set.of(), evaluation);
         Optional<Diagnostic> violation = evaluate(scope.withValues(Map.of("plan", plan)));
-        List<Diagnostic> diagnostics =
-                new ArrayList<>(sharedDiagnostics.list().subList(previousCount, sharedDiagnostics.list().size()));
+        List<Diagnostic> diagnostics = new ArrayList<>(sharedDiagnostics
+                .list()
+                .subList(previousCount, sharedDiagnostics.list().size()));
         violation.ifPresent(diagnostics::add);
         return diagnostics;
     }
@@ -78,7 +79,8 @@ public final class Policy {
         }
         return satisfied.get()
                 ? Optional.empty()
-                : Optional.of(describeViolation(conditionExpression, message.get().expression(), planScope));
+                : Optional.of(
+                        describeViolation(conditionExpression, message.get().expression(), planScope));
     }
 
     private Diagnostic describeViolation(Expression condition, Expression message, Scope planScope) {

@@ -93,7 +93,8 @@ final class Repetition {
         if (OpaqueValues.isUnknown(value)) {
             reportError(
                     name + " known only after apply",
-                    "The number of instances must be known at plan time, but this value depends on " + UnknownDescription.describe(value) + ".",
+                    "The number of instances must be known at plan time, but this value depends on "
+                            + UnknownDescription.describe(value) + ".",
                     range);
             return false;
         }
@@ -109,12 +110,14 @@ final class Repetition {
 
     private Optional<List<Iteration>> expandCount(
             Value value, Address address, Scope scope, SourceRange range, SortedSet<Address> dependencies) {
-        long count =
-                Conversions.toNumber(value).map(number -> number.whole().orElse(-1)).orElse(-1L);
+        long count = Conversions.toNumber(value)
+                .map(number -> number.whole().orElse(-1))
+                .orElse(-1L);
         if (count < 0 || count > MAX_COUNT) {
             return reportError(
                     "Invalid count",
-                    "\"count\" must be a whole number from 0 to " + MAX_COUNT + ", but is " + ValuePrinter.summarize(value) + ".",
+                    "\"count\" must be a whole number from 0 to " + MAX_COUNT + ", but is "
+                            + ValuePrinter.summarize(value) + ".",
                     range);
         }
         List<Iteration> iterations = new ArrayList<>();
@@ -144,7 +147,8 @@ final class Repetition {
                 String hint = value instanceof Value.Items ? " Convert it with toset(...)." : "";
                 return reportError(
                         "Invalid for_each",
-                        "\"for_each\" must be a map or a set of strings, but is " + ValuePrinter.describeType(value) + "." + hint,
+                        "\"for_each\" must be a map or a set of strings, but is " + ValuePrinter.describeType(value)
+                                + "." + hint,
                         range);
             }
         }

@@ -54,7 +54,8 @@ final class ResourceAssembly {
      */
     SortedMap<Address, Resource> resources() {
         TreeMap<Address, Resource> resolved = new TreeMap<>(resources);
-        resolved.replaceAll((_, resource) -> hasResolvedDependencies(resource) ? resource : resolveDependencies(resource));
+        resolved.replaceAll(
+                (_, resource) -> hasResolvedDependencies(resource) ? resource : resolveDependencies(resource));
         return resolved;
     }
 
@@ -84,7 +85,11 @@ final class ResourceAssembly {
         List<List<String>> paths = ignoresAll ? List.of() : ignored;
         boolean isPrimary = address.equals(instance.address());
         if (isPrimary || ignoresAll || !paths.isEmpty()) {
-            lifecycles.put(address, isPrimary ? lifecycle.withIgnored(ignoresAll, paths) : lifecycle.withOnlyIgnored(ignoresAll, paths));
+            lifecycles.put(
+                    address,
+                    isPrimary
+                            ? lifecycle.withIgnored(ignoresAll, paths)
+                            : lifecycle.withOnlyIgnored(ignoresAll, paths));
         }
     }
 
@@ -148,7 +153,8 @@ final class ResourceAssembly {
             }
         }
         if (!declarationRanges.containsKey(instance.address())) {
-            substituteDependencies.put(instance.address(), produced.isEmpty() ? instance.dependencies() : addresses(produced));
+            substituteDependencies.put(
+                    instance.address(), produced.isEmpty() ? instance.dependencies() : addresses(produced));
         }
         diagnostics.forEach(evaluation::report);
     }

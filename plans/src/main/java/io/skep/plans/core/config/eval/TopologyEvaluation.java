@@ -84,7 +84,13 @@ public final class TopologyEvaluation {
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())
                 .forEach(source -> sourceTexts.put(source.name(), source.text()));
         return Optional.of(new Topology(
-                name, resources, root.evaluatedOutputs(), sourceTexts, nonSensitive, TopologyDigest.of(sourceTexts, nonSensitive), directives));
+                name,
+                resources,
+                root.evaluatedOutputs(),
+                sourceTexts,
+                nonSensitive,
+                TopologyDigest.of(sourceTexts, nonSensitive),
+                directives));
     }
 
     /** Returns a session that evaluates expressions in the root module's scope. */

@@ -54,13 +54,18 @@ public final class Variables {
     /** Reported only by {@link #check}, because a partial load fails on any diagnostic and must not see them. */
     private final List<Diagnostic> warnings = new ArrayList<>();
 
-    public Variables(Map<String, Block> declarations, Map<String, VariableValue> inputs, ModuleLocation location, EvaluationState evaluation) {
+    public Variables(
+            Map<String, Block> declarations,
+            Map<String, VariableValue> inputs,
+            ModuleLocation location,
+            EvaluationState evaluation) {
         this.declarations = declarations;
         this.inputs = inputs;
         this.location = location;
         this.evaluation = evaluation;
         declarations.forEach((name, block) -> values.put(
-                name, new Lazy<>(location.qualify("var." + name), block.header(), evaluation, () -> resolve(name, block))));
+                name,
+                new Lazy<>(location.qualify("var." + name), block.header(), evaluation, () -> resolve(name, block))));
     }
 
     public SortedMap<String, Lazy<Value>> values() {
@@ -103,10 +108,12 @@ public final class Variables {
     private void rejectSensitiveDefault(String name, Block block) {
         block.body()
                 .attribute("default")
-                .filter(defaultAttribute -> readFlag(block, "sensitive", false) && !(defaultAttribute.expression() instanceof Literal.Null))
+                .filter(defaultAttribute ->
+                        readFlag(block, "sensitive", false) && !(defaultAttribute.expression() instanceof Literal.Null))
                 .ifPresent(defaultAttribute -> evaluation.report(Diagnostic.error(
                                 "Secret in the topology",
-                                "The sensitive variable \"" + name + "\" must not have a default, because saved plans" + " contain the topology's files.",
+                                "The sensitive variable \"" + name + "\" must not have a default, because saved plans"
+                                        + " contain the topology's files.",
                                 defaultAttribute.nameRange())
                         .withHint("Remove the default and set the value with SKEP_VAR_" + name + ".")));
     }
@@ -133,7 +140,8 @@ public final class Variables {
     private Value convertInput(String name, VariableValue input, TypeConstraint type, Block block, boolean sensitive) {
         return switch (input) {
             case VariableValue.Saved(Value value) -> value;
-            case VariableValue.Computed(Value value, SourceRange range) -> convertComputed(name, value, type, sensitive, range);
+            case VariableValue.Computed(Value value, SourceRange range) ->
+                convertComputed(name, value, type, sensitive, range);
             case VariableValue.FromFile(Expression expression) ->
                 TypeConversion.convert(
                         evaluateConstant(name, expression, sensitive),
@@ -144,7 +152,11 @@ public final class Variables {
             case VariableValue.ModuleArgument(Expression expression, Scope scope) ->
                 TypeConversion.convert(
                         evaluation
-                                .evaluate(sensitive ? OutputBlocks.markSensitive(expression) : preserveNumberSpelling(expression, type), scope)
+                                .evaluate(
+                                        sensitive
+                                                ? OutputBlocks.markSensitive(expression)
+                                                : preserveNumberSpelling(expression, type),
+                                        scope)
                                 .orElseThrow(EvaluationFailure::alreadyReported),
                         type,
                         location.qualify("var." + name),
@@ -156,7 +168,8 @@ public final class Variables {
         };
     }
 
-    private static Value convertComputed(String name, Value value, TypeConstraint type, boolean sensitive, SourceRange range) {
+    private static Value convertComputed(
+            String name, Value value, TypeConstraint type, boolean sensitive, SourceRange range) {
         if (OpaqueValues.containsSecret(value) && !sensitive) {
             throw failure(
                     "Sensitive value for variable",
@@ -180,7 +193,8 @@ public final class Variables {
                 .map(expression -> evaluateConstant(name, expression, sensitive))
                 .orElseThrow(() -> failure(
                         "Invalid value for variable",
-                        "\"var." + name + "\" must be " + type.text() + ", but the value from " + raw.origin() + " is not a valid expression" + (sensitive ? "." : ": " + firstDetail(diagnostics)),
+                        "\"var." + name + "\" must be " + type.text() + ", but the value from " + raw.origin()
+                                + " is not a valid expression" + (sensitive ? "." : ": " + firstDetail(diagnostics)),
                         block.header()));
     }
 
@@ -189,21 +203,28 @@ public final class Variables {
     }
 
     private Value defaultValue(String name, Block block, TypeConstraint type) {
-        AttributeSyntax attribute = block.body().attribute("default").orElseThrow(() -> missingValueFailure(name, block));
+        AttributeSyntax attribute =
+                block.body().attribute("default").orElseThrow(() -> missingValueFailure(name, block));
         Expression expression = attribute.expression();
         return TypeConversion.convert(
-                evaluateConstant(name, preserveNumberSpelling(expression, type), false), type, "var." + name, expression.range(), false);
+                evaluateConstant(name, preserveNumberSpelling(expression, type), false),
+                type,
+                "var." + name,
+                expression.range(),
+                false);
     }
 
     private EvaluationFailure missingValueFailure(String name, Block block) {
         return location.caller()
                 .map(caller -> failure(
                         "No value for variable",
-                        caller.title() + " requires a value for the variable \"" + name + "\". Add " + name + " = ... to the block.",
+                        caller.title() + " requires a value for the variable \"" + name + "\". Add " + name
+                                + " = ... to the block.",
                         caller.header()))
                 .orElseGet(() -> failure(
                         "No value for variable",
-                        "The variable \"" + name + "\" is not set and has no default. Set it with -var " + name + "=..., with SKEP_VAR_" + name + " or in skep.skepvars.",
+                        "The variable \"" + name + "\" is not set and has no default. Set it with -var " + name
+                                + "=..., with SKEP_VAR_" + name + " or in skep.skepvars.",
                         block.header()));
     }
 
@@ -242,7 +263,8 @@ public final class Variables {
             case TypeConstraint.TupleOf(List<TypeConstraint> elements) ->
                 BareNumbers.rewriteItems(
                         expression,
-                        (index, item) -> index < elements.size() ? preserveNumberSpelling(item, elements.get(index)) : item);
+                        (index, item) ->
+                                index < elements.size() ? preserveNumberSpelling(item, elements.get(index)) : item);
             case TypeConstraint.ObjectOf object ->
                 BareNumbers.rewriteEntries(
                         expression,
@@ -258,7 +280,9 @@ public final class Variables {
         Optional<AttributeSyntax> message = rule.body().attribute("error_message");
         if (condition.isEmpty() || message.isEmpty()) {
             evaluation.report(Diagnostic.error(
-                    "Missing attribute", "A validation block requires the attributes \"condition\" and \"error_message\".", rule.header()));
+                    "Missing attribute",
+                    "A validation block requires the attributes \"condition\" and \"error_message\".",
+                    rule.header()));
             return;
         }
         Expression conditionExpression = condition.get().expression();
@@ -268,8 +292,8 @@ public final class Variables {
         }
         Optional<Boolean> valid = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
         if (result.isPresent() && valid.isEmpty()) {
-            evaluation.report(
-                    Diagnostic.error("Invalid condition", "A condition must be true or false.", conditionExpression.range()));
+            evaluation.report(Diagnostic.error(
+                    "Invalid condition", "A condition must be true or false.", conditionExpression.range()));
         }
         if (valid.isPresent() && !valid.get()) {
             evaluation.evaluate(message.get().expression(), scope).ifPresent(text -> reportValidationError(name, text));

@@ -35,7 +35,11 @@ public final class DirectorySiblings implements Beside {
      * @param savedSources the sources of a saved plan, or an empty map if the topology is loaded from disk
      * @param loadedFiles the list that loaded documents are added to, so that diagnostics can quote them
      */
-    public DirectorySiblings(Path directory, Map<String, String> environment, Map<String, String> savedSources, List<SourceFile> loadedFiles) {
+    public DirectorySiblings(
+            Path directory,
+            Map<String, String> environment,
+            Map<String, String> savedSources,
+            List<SourceFile> loadedFiles) {
         this.directory = directory;
         this.environment = Map.copyOf(environment);
         this.savedSources = Map.copyOf(savedSources);

@@ -36,7 +36,8 @@ public final class LocalEnvironment implements Outside {
         if (value == null) {
             throw OperandException.of(
                     "Environment variable not set",
-                    "The environment variable \"" + name + "\" is not set. skep does not store its value, so it must be set for both plan and apply.");
+                    "The environment variable \"" + name
+                            + "\" is not set. skep does not store its value, so it must be set for both plan and apply.");
         }
         return value;
     }
@@ -54,13 +55,15 @@ public final class LocalEnvironment implements Outside {
     private String run(List<String> command) {
         String name = command.getFirst();
         try {
-            CommandResult result =
-                    new LocalProcess(command, Optional.of(directory), Optional.empty(), TIMEOUT, _ -> {}, _ -> {}).run();
+            CommandResult result = new LocalProcess(
+                            command, Optional.of(directory), Optional.empty(), TIMEOUT, _ -> {}, _ -> {})
+                    .run();
             if (!result.isSuccess()) {
                 String stderr = result.stderr().strip();
                 throw OperandException.of(
                         "Program failed",
-                        "\"" + name + "\" exited with status " + result.exitCode() + ": " + stderr.substring(0, Math.min(MAX_STDERR_LENGTH, stderr.length())));
+                        "\"" + name + "\" exited with status " + result.exitCode() + ": "
+                                + stderr.substring(0, Math.min(MAX_STDERR_LENGTH, stderr.length())));
             }
             String stdout = result.stdout();
             return stdout.endsWith("\n") ? stdout.substring(0, stdout.length() - 1) : stdout;

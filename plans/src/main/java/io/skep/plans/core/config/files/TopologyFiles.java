@@ -61,12 +61,15 @@ public final class TopologyFiles {
         List<Path> hcl = files.stream()
                 .filter(file -> name(file).endsWith(".hcl") && !name(file).endsWith(TEST_FILE_SUFFIX))
                 .toList();
-        List<Path> singleFiles =
-                files.stream().filter(file -> SINGLE_FILE_NAMES.contains(name(file))).toList();
+        List<Path> singleFiles = files.stream()
+                .filter(file -> SINGLE_FILE_NAMES.contains(name(file)))
+                .toList();
         if (singleFiles.size() > 1 || (!singleFiles.isEmpty() && !hcl.isEmpty())) {
             diagnostics.add(Diagnostic.error(
                     "More than one topology",
-                    "The directory " + directory + " contains both " + name(singleFiles.getFirst()) + " and " + name(hcl.isEmpty() ? singleFiles.getLast() : hcl.getFirst()) + ". Specify which file to read."));
+                    "The directory " + directory + " contains both " + name(singleFiles.getFirst()) + " and "
+                            + name(hcl.isEmpty() ? singleFiles.getLast() : hcl.getFirst())
+                            + ". Specify which file to read."));
             return List.of();
         }
         return Stream.concat(hcl.stream(), singleFiles.stream())
@@ -102,8 +105,8 @@ public final class TopologyFiles {
         } catch (NoSuchFileException e) {
             diagnostics.add(Diagnostic.error("No such file", "The file or directory " + file + " does not exist."));
         } catch (UserFiles.InvalidEncodingException e) {
-            diagnostics.add(Diagnostic.error(
-                    "Not UTF-8", "The file " + file + " is not UTF-8 text: " + e.getMessage() + "."));
+            diagnostics.add(
+                    Diagnostic.error("Not UTF-8", "The file " + file + " is not UTF-8 text: " + e.getMessage() + "."));
         } catch (IOException e) {
             diagnostics.add(Diagnostic.error(
                     "File cannot be read", "Reading " + file + " failed: " + UserFiles.reason(e) + "."));

@@ -5,13 +5,9 @@ import io.skep.plans.hcl.data.BlockShape;
 import io.skep.plans.hcl.data.BlockShapes;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.value.Value.Entries;
-import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 public final class TopologyShapes {
     public static final String DYNAMIC = "dynamic";
 
-
     private TopologyShapes() {}
 
     public static BlockShapes of(List<BlockType> types) {
         TreeMap<String, BlockShape> shapes = new TreeMap<>();
         shapes.put(
-                "skep", BlockShape.of(0, BlockShapes.of(Map.of("state", BlockShape.of(0, TopologyShapes::stateShape)))));
+                "skep",
+                BlockShape.of(0, BlockShapes.of(Map.of("state", BlockShape.of(0, TopologyShapes::stateShape)))));
         shapes.put("locals", BlockShape.labels(0));
         shapes.put("output", BlockShape.labels(1));
         shapes.put("module", BlockShape.labels(1));
@@ -35,7 +31,8 @@ public final class TopologyShapes {
         shapes.put("removed", BlockShape.of(0, BlockShapes.of(Map.of("lifecycle", BlockShape.labels(0)))));
         shapes.put("import", BlockShape.labels(0));
         shapes.put("check", BlockShape.of(1, BlockShapes.of(Map.of("assert", BlockShape.labels(0)))));
-        types.forEach(type -> shapes.put(type.name(), BlockShape.of(type.hasLabel() ? 1 : 0, new LazyTypeShapes(type))));
+        types.forEach(
+                type -> shapes.put(type.name(), BlockShape.of(type.hasLabel() ? 1 : 0, new LazyTypeShapes(type))));
         return BlockShapes.of(shapes);
     }
 

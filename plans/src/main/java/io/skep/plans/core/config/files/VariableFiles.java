@@ -50,7 +50,8 @@ public final class VariableFiles {
         this(declarations.variables().keySet(), declarations.hasSensitiveVariable(), files, diagnostics);
     }
 
-    private VariableFiles(Set<String> declaredNames, boolean mayBeSensitive, TopologyFiles files, Diagnostics diagnostics) {
+    private VariableFiles(
+            Set<String> declaredNames, boolean mayBeSensitive, TopologyFiles files, Diagnostics diagnostics) {
         this.declaredNames = declaredNames;
         this.mayBeSensitive = mayBeSensitive;
         this.files = files;
@@ -90,8 +91,9 @@ public final class VariableFiles {
         if (!declaredNames.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown variable", "There is no variable named \"" + name + "\", but -var sets it.");
-            diagnostics.add(
-                    NameSuggester.hint(name, declaredNames).map(diagnostic::withHint).orElse(diagnostic));
+            diagnostics.add(NameSuggester.hint(name, declaredNames)
+                    .map(diagnostic::withHint)
+                    .orElse(diagnostic));
             return;
         }
         values.put(name, new VariableValue.Raw(text, "-var " + name));
@@ -100,12 +102,14 @@ public final class VariableFiles {
     private void addFile(Path file) {
         files.readVariableFile(file).ifPresent(source -> {
             Diagnostics syntaxDiagnostics = new Diagnostics();
-            List<AttributeSyntax> attributes =
-                    source.text().stripLeading().startsWith("{") ? parseObject(source, syntaxDiagnostics) : parseBody(source, syntaxDiagnostics);
+            List<AttributeSyntax> attributes = source.text().stripLeading().startsWith("{")
+                    ? parseObject(source, syntaxDiagnostics)
+                    : parseBody(source, syntaxDiagnostics);
             syntaxDiagnostics.forEach(problem -> diagnostics.add(mayBeSensitive ? problem.redacted() : problem));
             // After a syntax error, part of a sensitive value may have been taken for a name.
             attributes.stream()
-                    .filter(attribute -> declaredNames.contains(attribute.name()) || !(mayBeSensitive && syntaxDiagnostics.hasErrors()))
+                    .filter(attribute -> declaredNames.contains(attribute.name())
+                            || !(mayBeSensitive && syntaxDiagnostics.hasErrors()))
                     .forEach(this::add);
         });
     }
@@ -124,8 +128,9 @@ public final class VariableFiles {
      */
     private List<AttributeSyntax> parseObject(SourceFile source, Diagnostics syntaxDiagnostics) {
         Diagnostics jsonDiagnostics = new Diagnostics();
-        Body json =
-                new DocumentReader(BlockShapes.NONE, jsonDiagnostics).readJson(source).body();
+        Body json = new DocumentReader(BlockShapes.NONE, jsonDiagnostics)
+                .readJson(source)
+                .body();
         if (!jsonDiagnostics.hasErrors()) {
             return json.attributes();
         }
@@ -133,7 +138,9 @@ public final class VariableFiles {
         if (!(expression instanceof ObjectConstructor object)) {
             if (expression != null) {
                 diagnostics.error(
-                        "Invalid variable file", "A variable file must contain attributes or a single object.", expression.range());
+                        "Invalid variable file",
+                        "A variable file must contain attributes or a single object.",
+                        expression.range());
             }
             return List.of();
         }
@@ -162,6 +169,8 @@ public final class VariableFiles {
         }
         Diagnostic diagnostic =
                 Diagnostic.error("Unknown variable", "There is no variable named \"" + name + "\".", range);
-        diagnostics.add(NameSuggester.hint(name, declaredNames).map(diagnostic::withHint).orElse(diagnostic));
+        diagnostics.add(NameSuggester.hint(name, declaredNames)
+                .map(diagnostic::withHint)
+                .orElse(diagnostic));
     }
 }

@@ -60,7 +60,10 @@ public final class StateSettingsReader {
 
     /** Reads the settings from the sources stored in a saved plan. */
     public StateSettings read(
-            Path directory, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
+            Path directory,
+            Map<String, String> sources,
+            Map<String, Value> savedValues,
+            Collection<VariableInput> inputs) {
         List<SourceFile> documents = new TreeMap<>(sources)
                 .entrySet().stream()
                         .map(source -> new SourceFile(source.getKey(), source.getValue()))
@@ -86,7 +89,9 @@ public final class StateSettingsReader {
                         .toList(),
                 deferredDiagnostics);
         VariableFiles files = new VariableFiles(
-                declarations.variables().keySet(), new TopologyFiles(new ArrayList<>(), deferredDiagnostics), deferredDiagnostics);
+                declarations.variables().keySet(),
+                new TopologyFiles(new ArrayList<>(), deferredDiagnostics),
+                deferredDiagnostics);
         files.addEnvironment(environment);
         if (loadVariableFiles) {
             files.addDirectory(directory);
@@ -99,7 +104,8 @@ public final class StateSettingsReader {
         EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
         Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
         StateSettings.Name name = new TopologyName(
-                        declarations.settings(), new EvaluationState(new Evaluator(Functions.in(directory)), deferredDiagnostics))
+                        declarations.settings(),
+                        new EvaluationState(new Evaluator(Functions.in(directory)), deferredDiagnostics))
                 .resolve(directory);
         StateSettings stateSettings = new StateBlock(evaluation, Scope.of(Map.of("var", variables.root())))
                 .read(declarations.settings(), name.text(), workspace())
@@ -118,6 +124,8 @@ public final class StateSettingsReader {
     }
 
     private static void fail(Diagnostic problem) {
-        throw new UserError("Cannot read the state settings: " + problem.subject().map(range -> range + ": ").orElse("") + problem.detail() + problem.hint().map(hint -> " " + hint).orElse(""));
+        throw new UserError("Cannot read the state settings: "
+                + problem.subject().map(range -> range + ": ").orElse("") + problem.detail()
+                + problem.hint().map(hint -> " " + hint).orElse(""));
     }
 }

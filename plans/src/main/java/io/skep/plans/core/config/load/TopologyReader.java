@@ -101,9 +101,14 @@ public final class TopologyReader {
         TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
         Path absolute = directoryOf(directory);
         Declarations declarations = parseDeclarations(topologyFiles.readIfPresent(directory));
-        ModuleDirectories modules =
-                new ModuleDirectories(path -> topologyFiles.readModule(absolute.resolve(path), path), this::parseDeclarations);
-        return createEvaluation(absolute, declarations, collectVariableValues(absolute, topologyFiles, declarations, inputs), modules, Map.of())
+        ModuleDirectories modules = new ModuleDirectories(
+                path -> topologyFiles.readModule(absolute.resolve(path), path), this::parseDeclarations);
+        return createEvaluation(
+                        absolute,
+                        declarations,
+                        collectVariableValues(absolute, topologyFiles, declarations, inputs),
+                        modules,
+                        Map.of())
                 .expressionSession();
     }
 
@@ -113,8 +118,15 @@ public final class TopologyReader {
         Path directory = directoryOf(fileOrDirectory);
         List<SourceFile> sources = topologyFiles.readTopology(fileOrDirectory);
         Declarations declarations = parseDeclarations(sources);
-        ModuleDirectories modules = new ModuleDirectories(path -> topologyFiles.readModule(directory.resolve(path), path), this::parseDeclarations);
-        return evaluate(directory, sources, declarations, collectVariableValues(directory, topologyFiles, declarations, inputs), modules, Map.of());
+        ModuleDirectories modules = new ModuleDirectories(
+                path -> topologyFiles.readModule(directory.resolve(path), path), this::parseDeclarations);
+        return evaluate(
+                directory,
+                sources,
+                declarations,
+                collectVariableValues(directory, topologyFiles, declarations, inputs),
+                modules,
+                Map.of());
     }
 
     /**
@@ -125,12 +137,21 @@ public final class TopologyReader {
      * @param inputs the inputs for the remaining variables, which are the sensitive ones
      */
     public Optional<Topology> read(
-            Path directory, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
+            Path directory,
+            Map<String, String> sources,
+            Map<String, Value> savedValues,
+            Collection<VariableInput> inputs) {
         List<SourceFile> savedFiles = registerSources(sources);
         List<SourceFile> documents = filesIn("", savedFiles);
         Declarations declarations = parseDeclarations(documents);
         ModuleDirectories modules = new ModuleDirectories(path -> filesIn(path, savedFiles), this::parseDeclarations);
-        return evaluate(directory, documents, declarations, collectVariableValues(declarations, savedValues, inputs), modules, sources);
+        return evaluate(
+                directory,
+                documents,
+                declarations,
+                collectVariableValues(declarations, savedValues, inputs),
+                modules,
+                sources);
     }
 
     /**
@@ -138,11 +159,13 @@ public final class TopologyReader {
      * neither a value nor a default are omitted. The arguments are the same as for loading saved sources.
      */
     public SortedMap<String, Value> readSensitiveVariables(
-            Path directory, Map<String, String> sources, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
+            Path directory,
+            Map<String, String> sources,
+            Map<String, Value> savedValues,
+            Collection<VariableInput> inputs) {
         Declarations declarations = parseDeclarations(filesIn("", registerSources(sources)));
         Map<String, VariableValue> variableValues = collectVariableValues(declarations, savedValues, inputs);
-        EvaluationState evaluation =
-                new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
+        EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
         Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
         TreeMap<String, Value> plaintext = new TreeMap<>();
         declarations.variables().forEach((name, block) -> {
@@ -166,7 +189,8 @@ public final class TopologyReader {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
-        TopologyEvaluation evaluation = createEvaluation(directory, declarations, variableValues, modules, savedSources);
+        TopologyEvaluation evaluation =
+                createEvaluation(directory, declarations, variableValues, modules, savedSources);
         Optional<Topology> topology = evaluation.evaluate(sources);
         policies = evaluation.policies();
         expressionSession = Optional.of(evaluation.expressionSession());
@@ -185,7 +209,15 @@ public final class TopologyReader {
         LocalEnvironment localEnvironment = new LocalEnvironment(environment, directory);
         DirectorySiblings siblings = new DirectorySiblings(directory, environment, savedSources, files);
         return new TopologyEvaluation(
-                directory, workspace, localEnvironment, types, declarations, variableValues, modules, siblings, diagnostics);
+                directory,
+                workspace,
+                localEnvironment,
+                types,
+                declarations,
+                variableValues,
+                modules,
+                siblings,
+                diagnostics);
     }
 
     private Declarations parseDeclarations(List<SourceFile> sources) {

@@ -37,7 +37,8 @@ public final class AllowedNames {
         AllowedNames names = new AllowedNames(title, reporter);
         body.attributes().stream()
                 .filter(attribute -> !attributes.contains(attribute.name()))
-                .forEach(attribute -> names.reportUnknown("attribute", attribute.name(), attribute.nameRange(), attributes));
+                .forEach(attribute ->
+                        names.reportUnknown("attribute", attribute.name(), attribute.nameRange(), attributes));
         names.checkBlocks(body, blocks);
     }
 
@@ -50,6 +51,7 @@ public final class AllowedNames {
     private void reportUnknown(String kind, String name, SourceRange range, Set<String> allowed) {
         Diagnostic diagnostic =
                 Diagnostic.error("Unknown " + kind, title + " has no " + kind + " \"" + name + "\".", range);
-        reporter.accept(NameSuggester.hint(name, allowed).map(diagnostic::withHint).orElse(diagnostic));
+        reporter.accept(
+                NameSuggester.hint(name, allowed).map(diagnostic::withHint).orElse(diagnostic));
     }
 }

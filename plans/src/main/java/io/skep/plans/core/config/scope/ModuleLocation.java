@@ -18,9 +18,14 @@ import java.util.TreeSet;
  *     enclosing module blocks
  */
 public record ModuleLocation(
-        String path, String directory, SortedSet<String> ancestorDirectories, Optional<Block> caller, SortedSet<Address> dependencies) {
+        String path,
+        String directory,
+        SortedSet<String> ancestorDirectories,
+        Optional<Block> caller,
+        SortedSet<Address> dependencies) {
 
-    public static final ModuleLocation ROOT = new ModuleLocation("", "", new TreeSet<>(), Optional.empty(), new TreeSet<>());
+    public static final ModuleLocation ROOT =
+            new ModuleLocation("", "", new TreeSet<>(), Optional.empty(), new TreeSet<>());
 
     public ModuleLocation {
         TreeSet<String> merged = new TreeSet<>(ancestorDirectories);
@@ -30,7 +35,8 @@ public record ModuleLocation(
     }
 
     /** Returns the location of a child module. */
-    public ModuleLocation child(String childPath, String childDirectory, Block block, SortedSet<Address> extraDependencies) {
+    public ModuleLocation child(
+            String childPath, String childDirectory, Block block, SortedSet<Address> extraDependencies) {
         TreeSet<Address> merged = new TreeSet<>(dependencies);
         merged.addAll(extraDependencies);
         return new ModuleLocation(childPath, childDirectory, ancestorDirectories, Optional.of(block), merged);

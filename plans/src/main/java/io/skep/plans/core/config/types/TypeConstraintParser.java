@@ -66,7 +66,8 @@ public final class TypeConstraintParser {
             throw unknownType(call.name(), call);
         }
         if (call.arguments().size() != 1 || call.name().equals("optional")) {
-            throw invalidType("The type \"" + call.name() + "\" is not allowed here or has the wrong number of arguments.", call);
+            throw invalidType(
+                    "The type \"" + call.name() + "\" is not allowed here or has the wrong number of arguments.", call);
         }
         Expression argument = call.arguments().getFirst();
         if (call.name().equals("tuple") && argument instanceof TupleConstructor tuple) {
@@ -107,8 +108,10 @@ public final class TypeConstraintParser {
             return new TypeConstraint.Member(type, Value.NOTHING);
         }
         Expression defaultExpression = call.arguments().getLast();
-        Value value = evaluation.evaluate(defaultExpression, Scope.EMPTY).orElseThrow(EvaluationFailure::alreadyReported);
-        return new TypeConstraint.Member(type, TypeConversion.convert(value, type, "the default", defaultExpression.range()));
+        Value value =
+                evaluation.evaluate(defaultExpression, Scope.EMPTY).orElseThrow(EvaluationFailure::alreadyReported);
+        return new TypeConstraint.Member(
+                type, TypeConversion.convert(value, type, "the default", defaultExpression.range()));
     }
 
     private static Expression parseString(Literal.Text text) {
@@ -119,9 +122,10 @@ public final class TypeConstraintParser {
     }
 
     private static EvaluationFailure unknownType(String name, Expression expression) {
-        Diagnostic diagnostic = Diagnostic.error("Invalid type", "There is no type \"" + name + "\".", expression.range());
-        return new EvaluationFailure(
-                List.of(NameSuggester.hint(name, KEYWORDS).map(diagnostic::withHint).orElse(diagnostic)));
+        Diagnostic diagnostic =
+                Diagnostic.error("Invalid type", "There is no type \"" + name + "\".", expression.range());
+        return new EvaluationFailure(List.of(
+                NameSuggester.hint(name, KEYWORDS).map(diagnostic::withHint).orElse(diagnostic)));
     }
 
     private static EvaluationFailure invalidType(String detail, Expression expression) {

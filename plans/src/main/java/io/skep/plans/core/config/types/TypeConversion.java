@@ -120,7 +120,8 @@ public final class TypeConversion {
         }
         TreeMap<String, Value> converted = new TreeMap<>();
         entries.forEach((key, entryValue) -> converted.put(
-                key, convertValue(entryValue, element, path + "[" + (sensitive ? "..." : ValuePrinter.quote(key)) + "]")));
+                key,
+                convertValue(entryValue, element, path + "[" + (sensitive ? "..." : ValuePrinter.quote(key)) + "]")));
         List<Value> values = unify(List.copyOf(converted.values()), element, path);
         int index = 0;
         for (String key : entries.keySet()) {
@@ -159,7 +160,8 @@ public final class TypeConversion {
     }
 
     private EvaluationFailure typeMismatch(Value value, TypeConstraint type, String path) {
-        return failure("\"" + path + "\" must be " + type.text() + ", but is " + ValuePrinter.describeType(value) + ".");
+        return failure(
+                "\"" + path + "\" must be " + type.text() + ", but is " + ValuePrinter.describeType(value) + ".");
     }
 
     private EvaluationFailure failure(String detail) {

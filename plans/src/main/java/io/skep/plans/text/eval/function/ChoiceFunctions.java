@@ -16,15 +16,18 @@ final class ChoiceFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("coalesce").varargs(NULLABLE, "vals").implementedBy(ChoiceFunctions::coalesce),
-            Function.named("coalescelist").varargs(LIST, "vals").structural().implementedBy(ChoiceFunctions::coalesceList),
+            Function.named("coalescelist")
+                    .varargs(LIST, "vals")
+                    .structural()
+                    .implementedBy(ChoiceFunctions::coalesceList),
             Function.named("alltrue").param(LIST, "list").implementedBy(args -> combineBools(args, true)),
             Function.named("anytrue").param(LIST, "list").implementedBy(args -> combineBools(args, false)));
 
     private ChoiceFunctions() {}
 
     private static Value coalesce(FunctionArguments args) {
-        List<Value> unified =
-                Unification.unify(args.values()).orElseThrow(() -> args.callFailure("all arguments must have the same type."));
+        List<Value> unified = Unification.unify(args.values())
+                .orElseThrow(() -> args.callFailure("all arguments must have the same type."));
         return unified.stream()
                 .filter(value -> !(value instanceof Value.Nothing) && !value.equals(new Text("")))
                 .findFirst()
@@ -44,7 +47,8 @@ final class ChoiceFunctions {
         for (Value item : args.list(0)) {
             boolean isTrue = !(item instanceof Value.Nothing)
                     && Conversions.toBool(item)
-                            .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be true or false."))
+                            .orElseThrow(
+                                    () -> FunctionArguments.invalidArgument(0, "The elements must be true or false."))
                             .truth();
             result = requireAll ? (result && isTrue) : (result || isTrue);
         }

@@ -31,10 +31,12 @@ final class ConversionFunctions {
             Function.named("tolist")
                     .param(NULLABLE, "v")
                     .structural()
-                    .implementedBy(args -> convertCollection(args, LIST, listArgs -> new Items(unify(listArgs.list(0))))),
+                    .implementedBy(
+                            args -> convertCollection(args, LIST, listArgs -> new Items(unify(listArgs.list(0))))),
             Function.named("toset")
                     .param(NULLABLE, "v")
-                    .implementedBy(args -> convertCollection(args, LIST, listArgs -> SetFunctions.toSet(listArgs.list(0)))),
+                    .implementedBy(
+                            args -> convertCollection(args, LIST, listArgs -> SetFunctions.toSet(listArgs.list(0)))),
             Function.named("tomap")
                     .param(NULLABLE, "v")
                     .structural()
@@ -42,7 +44,8 @@ final class ConversionFunctions {
 
     private ConversionFunctions() {}
 
-    private static Value convertPrimitive(FunctionArguments args, Optional<? extends Value> converted, String expected) {
+    private static Value convertPrimitive(
+            FunctionArguments args, Optional<? extends Value> converted, String expected) {
         Value value = args.get(0);
         if (value instanceof Value.Nothing) {
             return value;
@@ -50,7 +53,8 @@ final class ConversionFunctions {
         if (converted.isEmpty()) {
             throw FunctionArguments.invalidArgument(
                     0,
-                    "Cannot convert the value to " + expected + ": it is " + ValuePrinter.describeType(value) + (value instanceof Value.Text ? ", " + ValuePrinter.summarize(value) : "") + ".");
+                    "Cannot convert the value to " + expected + ": it is " + ValuePrinter.describeType(value)
+                            + (value instanceof Value.Text ? ", " + ValuePrinter.summarize(value) : "") + ".");
         }
         return converted.get();
     }
@@ -65,7 +69,8 @@ final class ConversionFunctions {
     }
 
     private static List<Value> unify(List<Value> values) {
-        return Unification.unify(values).orElseThrow(() -> FunctionArguments.invalidArgument(0, "All elements must have the same type."));
+        return Unification.unify(values)
+                .orElseThrow(() -> FunctionArguments.invalidArgument(0, "All elements must have the same type."));
     }
 
     private static Value toMap(FunctionArguments args) {

@@ -50,7 +50,8 @@ final class CsvDecoder {
 
     private Value toObject(List<String> columns, List<String> fields) {
         if (fields.size() != columns.size()) {
-            throw syntaxError("the record has " + fields.size() + " fields, but the header has " + columns.size() + " columns");
+            throw syntaxError(
+                    "the record has " + fields.size() + " fields, but the header has " + columns.size() + " columns");
         }
         TreeMap<String, Value> entries = new TreeMap<>();
         for (int index = 0; index < columns.size(); index++) {
@@ -68,7 +69,8 @@ final class CsvDecoder {
     private List<String> readRecord() {
         List<String> fields = new ArrayList<>();
         while (true) {
-            fields.add(position < csv.length() && csv.charAt(position) == '"' ? readQuotedField() : readUnquotedField());
+            fields.add(
+                    position < csv.length() && csv.charAt(position) == '"' ? readQuotedField() : readUnquotedField());
             if (position >= csv.length() || csv.charAt(position) != ',') {
                 endLine();
                 return fields;

@@ -75,7 +75,8 @@ final class DateFormatter {
                 .or(() -> formatZone(specifier))
                 .orElseThrow(() -> FunctionArguments.invalidArgument(
                         0,
-                        "\"" + specifier + "\" is not a valid date format specifier. Put literal letters in single quotes."));
+                        "\"" + specifier
+                                + "\" is not a valid date format specifier. Put literal letters in single quotes."));
     }
 
     private Optional<String> formatDate(String specifier) {

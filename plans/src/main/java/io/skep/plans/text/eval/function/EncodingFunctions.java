@@ -26,9 +26,13 @@ import java.util.zip.GZIPOutputStream;
 final class EncodingFunctions {
 
     static final List<Function> ALL = List.of(
-            Function.named("jsonencode").param(NULLABLE, "val").implementedBy(args -> new Text(JsonEncoder.encode(args.get(0)))),
+            Function.named("jsonencode")
+                    .param(NULLABLE, "val")
+                    .implementedBy(args -> new Text(JsonEncoder.encode(args.get(0)))),
             Function.named("jsondecode").param(TEXT, "str").implementedBy(args -> JsonDecoder.decode(args.text(0))),
-            Function.named("yamlencode").param(NULLABLE, "value").implementedBy(args -> new Text(YamlEncoder.encode(args.get(0)))),
+            Function.named("yamlencode")
+                    .param(NULLABLE, "value")
+                    .implementedBy(args -> new Text(YamlEncoder.encode(args.get(0)))),
             Function.named("yamldecode").param(TEXT, "src").implementedBy(args -> YamlDecoder.decode(args.text(0))),
             Function.named("csvdecode").param(TEXT, "str").implementedBy(args -> CsvDecoder.decode(args.text(0))),
             Function.named("base64encode")
@@ -78,7 +82,8 @@ final class EncodingFunctions {
             bytes.get(copy);
             return base64(copy);
         } catch (CharacterCodingException e) {
-            throw FunctionArguments.invalidArgument(0, "The string contains characters that cannot be encoded in " + charset.name() + ".");
+            throw FunctionArguments.invalidArgument(
+                    0, "The string contains characters that cannot be encoded in " + charset.name() + ".");
         } catch (UnsupportedOperationException e) {
             throw FunctionArguments.invalidArgument(1, charset.name() + " is supported only for decoding.");
         }
@@ -88,7 +93,8 @@ final class EncodingFunctions {
         try {
             return Charset.forName(args.text(1));
         } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-            throw FunctionArguments.invalidArgument(1, "The encoding is not supported. Use an IANA name, such as UTF-16LE.");
+            throw FunctionArguments.invalidArgument(
+                    1, "The encoding is not supported. Use an IANA name, such as UTF-16LE.");
         } catch (IllegalArgumentException e) {
             throw FunctionArguments.invalidArgument(1, "An encoding name is required, such as UTF-16LE.");
         }

@@ -18,8 +18,12 @@ final class FileFunctions {
 
     List<Function> all() {
         return List.of(
-                Function.named("file").param(TEXT, "path").implementedBy(args -> new Text(directory.readText(args.text(0)))),
-                Function.named("filebase64").param(TEXT, "path").implementedBy(args -> EncodingFunctions.base64(readBytes(args))),
+                Function.named("file")
+                        .param(TEXT, "path")
+                        .implementedBy(args -> new Text(directory.readText(args.text(0)))),
+                Function.named("filebase64")
+                        .param(TEXT, "path")
+                        .implementedBy(args -> EncodingFunctions.base64(readBytes(args))),
                 Function.named("fileexists")
                         .param(TEXT, "path")
                         .implementedBy(args -> new Bool(Files.isRegularFile(directory.resolve(args.text(0))))),
@@ -38,7 +42,9 @@ final class FileFunctions {
     }
 
     private Function base64DigestFunction(String name, String algorithm) {
-        return Function.named(name).param(TEXT, "path").implementedBy(args -> HashFunctions.base64Digest(algorithm, readBytes(args)));
+        return Function.named(name)
+                .param(TEXT, "path")
+                .implementedBy(args -> HashFunctions.base64Digest(algorithm, readBytes(args)));
     }
 
     private byte[] readBytes(FunctionArguments args) {

@@ -19,8 +19,8 @@ final class FormatFunctions {
             Function.named("format")
                     .param(TEXT, "format")
                     .varargs(NULLABLE, "args")
-                    .implementedBy(args ->
-                            new Text(FormatString.format(args.text(0), args.values().subList(1, args.count())))),
+                    .implementedBy(args -> new Text(
+                            FormatString.format(args.text(0), args.values().subList(1, args.count())))),
             Function.named("formatlist")
                     .param(TEXT, "format")
                     .varargs(NULLABLE, "args")
@@ -33,7 +33,8 @@ final class FormatFunctions {
      */
     private static Value formatList(FunctionArguments args) {
         List<Value> values = args.values().subList(1, args.count());
-        List<Optional<List<Value>>> lists = values.stream().map(Conversions::toList).toList();
+        List<Optional<List<Value>>> lists =
+                values.stream().map(Conversions::toList).toList();
         List<Integer> sizes = lists.stream()
                 .flatMap(Optional::stream)
                 .map(List::size)

@@ -58,17 +58,21 @@ final class FormatString {
     private String renderVerb(Matcher verb) {
         String verbLetter = verb.group(5);
         if (verbLetter == null) {
-            throw FunctionArguments.invalidArgument(0, "\"" + verb.group() + "\" in the format string is an incomplete verb. Use a verb such as %s.");
+            throw FunctionArguments.invalidArgument(
+                    0, "\"" + verb.group() + "\" in the format string is an incomplete verb. Use a verb such as %s.");
         }
         if (verbLetter.equals("%")) {
             if (verb.group().length() > 2) {
-                throw FunctionArguments.invalidArgument(0, "\"%%\" in the format string is a literal percent sign and takes no flags, width or precision.");
+                throw FunctionArguments.invalidArgument(
+                        0,
+                        "\"%%\" in the format string is a literal percent sign and takes no flags, width or precision.");
             }
             return "%";
         }
         int index = verb.group(4) == null ? nextIndex : parseBounded(verb.group(4)) - 1;
         if (index < 0 || index >= values.size()) {
-            throw FunctionArguments.invalidArgument(0, "There is no argument for \"" + verb.group() + "\" in the format string.");
+            throw FunctionArguments.invalidArgument(
+                    0, "There is no argument for \"" + verb.group() + "\" in the format string.");
         }
         nextIndex = index + 1;
         usedCount = Math.max(usedCount, nextIndex);
@@ -107,10 +111,12 @@ final class FormatString {
                         .toPlainString();
             case 'e' -> formatScientific(requireNumber(value, index), precision < 0 ? 6 : precision);
             case 'E' ->
-                formatScientific(requireNumber(value, index), precision < 0 ? 6 : precision).toUpperCase(Locale.ROOT);
+                formatScientific(requireNumber(value, index), precision < 0 ? 6 : precision)
+                        .toUpperCase(Locale.ROOT);
             case 'g' -> formatGeneral(requireNumber(value, index), precision);
             case 'G' -> formatGeneral(requireNumber(value, index), precision).toUpperCase(Locale.ROOT);
-            default -> throw FunctionArguments.invalidArgument(0, "The format verb \"%" + verbLetter + "\" is not supported.");
+            default ->
+                throw FunctionArguments.invalidArgument(0, "The format verb \"%" + verbLetter + "\" is not supported.");
         };
     }
 
@@ -170,11 +176,15 @@ final class FormatString {
             return "0";
         }
         int significantDigits = precision == 0 ? 1 : precision;
-        BigDecimal rounded = (significantDigits < 0 ? number : number.round(new MathContext(significantDigits, RoundingMode.HALF_EVEN)))
+        BigDecimal rounded = (significantDigits < 0
+                        ? number
+                        : number.round(new MathContext(significantDigits, RoundingMode.HALF_EVEN)))
                 .stripTrailingZeros();
         int digits = rounded.precision();
         int exponent = digits - rounded.scale() - 1;
-        int exponentThreshold = significantDigits < 0 ? DEFAULT_EXPONENT_THRESHOLD : significantDigits > digits && digits > exponent ? digits : significantDigits;
+        int exponentThreshold = significantDigits < 0
+                ? DEFAULT_EXPONENT_THRESHOLD
+                : significantDigits > digits && digits > exponent ? digits : significantDigits;
         boolean plain = exponent >= -4 && exponent < exponentThreshold;
         return plain ? rounded.toPlainString() : formatScientific(rounded, digits - 1);
     }
@@ -206,13 +216,16 @@ final class FormatString {
 
     private static OperandException typeMismatch(int index, String expected, Value value) {
         return FunctionArguments.invalidArgument(
-                index + 1, "The format verb requires " + expected + ", but the argument is " + ValuePrinter.describeType(value) + ".");
+                index + 1,
+                "The format verb requires " + expected + ", but the argument is " + ValuePrinter.describeType(value)
+                        + ".");
     }
 
     private static int parseBounded(String digits) {
         int number = digits.length() > 5 ? Integer.MAX_VALUE : Integer.parseInt(digits);
         if (number > MAX_WIDTH) {
-            throw FunctionArguments.invalidArgument(0, "A width, precision or index in the format string is greater than " + MAX_WIDTH + ".");
+            throw FunctionArguments.invalidArgument(
+                    0, "A width, precision or index in the format string is greater than " + MAX_WIDTH + ".");
         }
         return number;
     }

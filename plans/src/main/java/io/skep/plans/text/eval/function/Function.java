@@ -108,13 +108,18 @@ public final class Function {
         if (actualCount < requiredCount) {
             throw OperandException.of(
                     "Not enough function arguments",
-                    "The function \"" + name + "\" requires " + (variadicParameter == null && requiredCount == parameters.size() ? "" : "at least ") + describeArgumentCount(requiredCount) + ", but the call has " + actualCount + ". The first missing argument is \"" + parameters.get(actualCount).name() + "\".");
+                    "The function \"" + name + "\" requires "
+                            + (variadicParameter == null && requiredCount == parameters.size() ? "" : "at least ")
+                            + describeArgumentCount(requiredCount) + ", but the call has " + actualCount
+                            + ". The first missing argument is \""
+                            + parameters.get(actualCount).name() + "\".");
         }
         if (variadicParameter == null && actualCount > parameters.size()) {
             throw OperandException.forOperand(
                     parameters.size(),
                     "Too many function arguments",
-                    "The function \"" + name + "\" takes " + (requiredCount == parameters.size() ? "" : "at most ") + describeArgumentCount(parameters.size()) + ", but the call has " + actualCount + ".");
+                    "The function \"" + name + "\" takes " + (requiredCount == parameters.size() ? "" : "at most ")
+                            + describeArgumentCount(parameters.size()) + ", but the call has " + actualCount + ".");
         }
     }
 

@@ -33,7 +33,8 @@ record FunctionArguments(String function, List<Value> values) {
         if (converted.isEmpty()) {
             throw invalidArgument(
                     index,
-                    "The argument \"" + parameter.name() + "\" must be " + parameter.type().description() + ", but it is " + describe(value) + ".");
+                    "The argument \"" + parameter.name() + "\" must be "
+                            + parameter.type().description() + ", but it is " + describe(value) + ".");
         }
         return converted.get();
     }
@@ -86,8 +87,8 @@ record FunctionArguments(String function, List<Value> values) {
 
     private static String requireString(Value item, int index) {
         return Conversions.toText(item)
-                .orElseThrow(
-                        () -> invalidArgument(index, "The elements must be strings, but one is " + ValuePrinter.describeType(item) + "."))
+                .orElseThrow(() -> invalidArgument(
+                        index, "The elements must be strings, but one is " + ValuePrinter.describeType(item) + "."))
                 .text();
     }
 

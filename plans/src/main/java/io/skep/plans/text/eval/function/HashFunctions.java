@@ -29,8 +29,12 @@ final class HashFunctions {
             Function.named("sha1").param(TEXT, "str").implementedBy(args -> hexDigest("SHA-1", utf8Bytes(args))),
             Function.named("sha256").param(TEXT, "str").implementedBy(args -> hexDigest("SHA-256", utf8Bytes(args))),
             Function.named("sha512").param(TEXT, "str").implementedBy(args -> hexDigest("SHA-512", utf8Bytes(args))),
-            Function.named("base64sha256").param(TEXT, "str").implementedBy(args -> base64Digest("SHA-256", utf8Bytes(args))),
-            Function.named("base64sha512").param(TEXT, "str").implementedBy(args -> base64Digest("SHA-512", utf8Bytes(args))),
+            Function.named("base64sha256")
+                    .param(TEXT, "str")
+                    .implementedBy(args -> base64Digest("SHA-256", utf8Bytes(args))),
+            Function.named("base64sha512")
+                    .param(TEXT, "str")
+                    .implementedBy(args -> base64Digest("SHA-512", utf8Bytes(args))),
             Function.named("uuidv5")
                     .param(TEXT, "namespace")
                     .param(TEXT, "name")
@@ -78,7 +82,8 @@ final class HashFunctions {
                 return namespace;
             }
         } catch (IllegalArgumentException e) {
-            throw FunctionArguments.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
+            throw FunctionArguments.invalidArgument(
+                    0, "The namespace must be a UUID or one of dns, url, oid and x500.");
         }
         throw FunctionArguments.invalidArgument(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
     }

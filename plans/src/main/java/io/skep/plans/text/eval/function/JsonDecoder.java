@@ -35,7 +35,8 @@ public final class JsonDecoder {
             }
             return value;
         } catch (JacksonException e) {
-            throw FunctionArguments.invalidArgument(0, "Invalid JSON: " + stripParserDetails(e.getOriginalMessage()) + ".");
+            throw FunctionArguments.invalidArgument(
+                    0, "Invalid JSON: " + stripParserDetails(e.getOriginalMessage()) + ".");
         }
     }
 
@@ -65,9 +66,7 @@ public final class JsonDecoder {
         return hasNoSurrogates
                 ? text
                 : text.codePoints()
-                        .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE
-                                ? 0xfffd
-                                : c)
+                        .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE ? 0xfffd : c)
                         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                         .toString();
     }

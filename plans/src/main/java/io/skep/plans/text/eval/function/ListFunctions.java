@@ -47,7 +47,8 @@ final class ListFunctions {
                     .implementedBy(args -> new Items(args.list(0).reversed())),
             Function.named("sort")
                     .param(LIST, "list")
-                    .implementedBy(args -> Values.texts(args.strings(0).stream().sorted().toList())),
+                    .implementedBy(args ->
+                            Values.texts(args.strings(0).stream().sorted().toList())),
             Function.named("element")
                     .param(LIST, "list")
                     .param(INTEGER, "index")
@@ -89,7 +90,8 @@ final class ListFunctions {
             case Numeric _, Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
                 throw FunctionArguments.invalidArgument(
                         0,
-                        "The argument \"value\" must be a list, a set, an object or a string, but it is " + ValuePrinter.describeType(args.get(0)) + ".");
+                        "The argument \"value\" must be a list, a set, an object or a string, but it is "
+                                + ValuePrinter.describeType(args.get(0)) + ".");
         };
     }
 
@@ -149,10 +151,12 @@ final class ListFunctions {
         int start = args.integer(1);
         int end = args.integer(2);
         if (start < 0 || start > end) {
-            throw FunctionArguments.invalidArgument(1, "The start index must not be negative or greater than the end index.");
+            throw FunctionArguments.invalidArgument(
+                    1, "The start index must not be negative or greater than the end index.");
         }
         if (end > list.size()) {
-            throw FunctionArguments.invalidArgument(2, "The end index must not be greater than the length of the list, which is " + list.size() + ".");
+            throw FunctionArguments.invalidArgument(
+                    2, "The end index must not be greater than the length of the list, which is " + list.size() + ".");
         }
         return new Items(list.subList(start, end));
     }
@@ -176,8 +180,8 @@ final class ListFunctions {
     private static Value compact(FunctionArguments args) {
         return new Items(args.list(0).stream()
                 .filter(item -> !(item instanceof Value.Nothing))
-                .map(item ->
-                        Conversions.toText(item).orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be strings.")))
+                .map(item -> Conversions.toText(item)
+                        .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be strings.")))
                 .filter(text -> !text.text().isEmpty())
                 .map(Value.class::cast)
                 .toList());
@@ -200,8 +204,9 @@ final class ListFunctions {
         }
         List<Value> keysAndSearchSet = new ArrayList<>(args.list(1));
         keysAndSearchSet.addAll(args.list(2));
-        List<Value> unified =
-                Unification.unify(keysAndSearchSet).orElseThrow(() -> FunctionArguments.invalidArgument(2, "The search set must have the same element type as the keys."));
+        List<Value> unified = Unification.unify(keysAndSearchSet)
+                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                        2, "The search set must have the same element type as the keys."));
         Set<Value> searchSet = Set.copyOf(unified.subList(values.size(), unified.size()));
         List<Value> matches = new ArrayList<>();
         for (int index = 0; index < values.size(); index++) {
@@ -234,10 +239,13 @@ final class ListFunctions {
         boolean descending = limit.compareTo(first) < 0;
         BigDecimal step = args.count() == 3 ? args.number(2) : descending ? BigDecimal.ONE.negate() : BigDecimal.ONE;
         if (step.signum() == 0 || (descending != (step.signum() < 0) && limit.compareTo(first) != 0)) {
-            throw FunctionArguments.invalidArgument(2, "The step must be nonzero and move from the first number toward the limit.");
+            throw FunctionArguments.invalidArgument(
+                    2, "The step must be nonzero and move from the first number toward the limit.");
         }
         List<Value> numbers = new ArrayList<>();
-        for (BigDecimal current = first; descending ? current.compareTo(limit) > 0 : current.compareTo(limit) < 0; current = current.add(step)) {
+        for (BigDecimal current = first;
+                descending ? current.compareTo(limit) > 0 : current.compareTo(limit) < 0;
+                current = current.add(step)) {
             numbers.add(new Numeric(current));
             if (numbers.size() > MAX_RANGE_LENGTH) {
                 throw args.callFailure("the range has more than " + MAX_RANGE_LENGTH + " elements.");

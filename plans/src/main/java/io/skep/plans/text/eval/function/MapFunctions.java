@@ -54,7 +54,8 @@ final class MapFunctions {
         if (args.count() == 3) {
             return args.get(2);
         }
-        throw FunctionArguments.invalidArgument(1, "This object has no element " + ValuePrinter.quote(key) + ", and no default was given.")
+        throw FunctionArguments.invalidArgument(
+                        1, "This object has no element " + ValuePrinter.quote(key) + ", and no default was given.")
                 .withHint(NameSuggester.hint(key, args.map(0).keySet()).orElse(null));
     }
 
@@ -67,7 +68,8 @@ final class MapFunctions {
                 case Value other ->
                     throw FunctionArguments.invalidArgument(
                             index,
-                            "The argument \"maps\" must be an object, but it is " + ValuePrinter.describeType(other) + ".");
+                            "The argument \"maps\" must be an object, but it is " + ValuePrinter.describeType(other)
+                                    + ".");
             };
             ValueLimits.checkElementCount(merged.entries().size());
         }
@@ -82,7 +84,8 @@ final class MapFunctions {
                     .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."));
             for (Value item : items) {
                 String text = Conversions.toText(item)
-                        .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."))
+                        .orElseThrow(
+                                () -> FunctionArguments.invalidArgument(0, "The elements must be lists of strings."))
                         .text();
                 transposed.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
             }

@@ -18,16 +18,18 @@ final class NetworkFunctions {
             Function.named("cidrhost")
                     .param(TEXT, "prefix")
                     .param(INTEGER, "hostnum")
-                    .implementedBy(args ->
-                            new Text(host(args, parsePrefix(args), args.number(1).toBigIntegerExact()))),
+                    .implementedBy(args -> new Text(
+                            host(args, parsePrefix(args), args.number(1).toBigIntegerExact()))),
             Function.named("cidrnetmask").param(TEXT, "prefix").implementedBy(NetworkFunctions::netmask),
             Function.named("cidrsubnet")
                     .param(TEXT, "prefix")
                     .param(INTEGER, "newbits")
                     .param(INTEGER, "netnum")
-                    .implementedBy(args -> new Text(
-                            subnet(parsePrefix(args), args.integer(1), args.number(2).toBigIntegerExact())
-                                    .toCompressedString())),
+                    .implementedBy(args -> new Text(subnet(
+                                    parsePrefix(args),
+                                    args.integer(1),
+                                    args.number(2).toBigIntegerExact())
+                            .toCompressedString())),
             Function.named("cidrsubnets")
                     .param(TEXT, "prefix")
                     .varargs(INTEGER, "newbits")
@@ -43,14 +45,16 @@ final class NetworkFunctions {
         return Cidr.parse(text)
                 .filter(block -> block.isIpv6()
                         || !(text.contains(":") || LEADING_ZERO.matcher(text).find()))
-                .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The value must be a network prefix in CIDR notation, such as \"10.0.0.0/16\"."));
+                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                        0, "The value must be a network prefix in CIDR notation, such as \"10.0.0.0/16\"."));
     }
 
     private static String host(FunctionArguments args, Cidr prefix, BigInteger number) {
         BigInteger size = prefix.size();
         BigInteger offset = number.signum() < 0 ? size.add(number) : number;
         if (offset.signum() < 0 || offset.compareTo(size) >= 0) {
-            throw FunctionArguments.invalidArgument(1, "The prefix " + args.text(0) + " has no host number " + number + ".");
+            throw FunctionArguments.invalidArgument(
+                    1, "The prefix " + args.text(0) + " has no host number " + number + ".");
         }
         return prefix.address(offset);
     }
@@ -68,11 +72,11 @@ final class NetworkFunctions {
         int hostBits = prefix.hostBits() - newBits;
         if (newBits < 0 || hostBits < 0) {
             throw FunctionArguments.invalidArgument(
-                    1,
-                    "The prefix " + prefix.toCompressedString() + " cannot be extended by " + newBits + " bits.");
+                    1, "The prefix " + prefix.toCompressedString() + " cannot be extended by " + newBits + " bits.");
         }
         if (number.signum() < 0 || number.bitLength() > newBits) {
-            throw FunctionArguments.invalidArgument(2, "A prefix extension of " + newBits + " bits has no subnet number " + number + ".");
+            throw FunctionArguments.invalidArgument(
+                    2, "A prefix extension of " + newBits + " bits has no subnet number " + number + ".");
         }
         BigInteger network = prefix.network().add(number.shiftLeft(hostBits));
         return new Cidr(network, prefix.bits(), prefix.prefixLength() + newBits);
@@ -87,13 +91,15 @@ final class NetworkFunctions {
             int hostBits = prefix.hostBits() - args.integer(index);
             if (hostBits < 0 || args.integer(index) < 1) {
                 throw FunctionArguments.invalidArgument(
-                        index, "The prefix " + prefix.toCompressedString() + " cannot be extended by this number of bits.");
+                        index,
+                        "The prefix " + prefix.toCompressedString() + " cannot be extended by this number of bits.");
             }
             BigInteger size = BigInteger.ONE.shiftLeft(hostBits);
             BigInteger network =
                     next.add(size).subtract(BigInteger.ONE).divide(size).multiply(size);
             if (network.add(size).compareTo(end) > 0) {
-                throw FunctionArguments.invalidArgument(index, "Not enough address space is left in " + prefix.toCompressedString() + ".");
+                throw FunctionArguments.invalidArgument(
+                        index, "Not enough address space is left in " + prefix.toCompressedString() + ".");
             }
             subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - hostBits).toCompressedString()));
             next = network.add(size);

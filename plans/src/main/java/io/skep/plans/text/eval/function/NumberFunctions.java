@@ -102,7 +102,8 @@ final class NumberFunctions {
         }
         BigDecimal signed = new BigDecimal(text.startsWith("-") ? number.negate() : number);
         if (!Conversions.isWithinLimit(signed)) {
-            throw FunctionArguments.invalidArgument(0, "The number has more than " + Conversions.MAX_DIGITS + " digits.");
+            throw FunctionArguments.invalidArgument(
+                    0, "The number has more than " + Conversions.MAX_DIGITS + " digits.");
         }
         return new Numeric(signed);
     }

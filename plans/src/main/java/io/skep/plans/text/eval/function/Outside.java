@@ -14,12 +14,15 @@ public interface Outside {
     Outside NONE = new Outside() {
         @Override
         public String environment(String name) {
-            throw OperandException.of("Environment not available", "skep reads environment variables only when it plans or applies a topology.");
+            throw OperandException.of(
+                    "Environment not available",
+                    "skep reads environment variables only when it plans or applies a topology.");
         }
 
         @Override
         public String program(List<String> command) {
-            throw OperandException.of("Programs not available", "skep runs programs only when it plans or applies a topology.");
+            throw OperandException.of(
+                    "Programs not available", "skep runs programs only when it plans or applies a topology.");
         }
     };
 

@@ -31,7 +31,9 @@ final class PathFunctions {
         return List.of(
                 Function.named("basename").param(TEXT, "path").implementedBy(args -> new Text(baseName(args.text(0)))),
                 Function.named("dirname").param(TEXT, "path").implementedBy(args -> new Text(dirName(args.text(0)))),
-                Function.named("pathexpand").param(TEXT, "path").implementedBy(args -> new Text(RootDirectory.expandHome(args.text(0)))),
+                Function.named("pathexpand")
+                        .param(TEXT, "path")
+                        .implementedBy(args -> new Text(RootDirectory.expandHome(args.text(0)))),
                 Function.named("abspath").param(TEXT, "path").implementedBy(args -> new Text(toAbsolute(args.text(0)))),
                 Function.named("fileset")
                         .param(TEXT, "path")

@@ -34,7 +34,10 @@ final class RegexFunctions {
                     .param(TEXT, "substr")
                     .param(TEXT, "replace")
                     .implementedBy(RegexFunctions::replace),
-            Function.named("regex").param(TEXT, "pattern").param(TEXT, "string").implementedBy(RegexFunctions::findFirst),
+            Function.named("regex")
+                    .param(TEXT, "pattern")
+                    .param(TEXT, "string")
+                    .implementedBy(RegexFunctions::findFirst),
             Function.named("regexall")
                     .param(TEXT, "pattern")
                     .param(TEXT, "string")
@@ -101,16 +104,19 @@ final class RegexFunctions {
 
     private static Pattern compile(String text, int argumentIndex) {
         if (text.length() > MAX_PATTERN_LENGTH) {
-            throw FunctionArguments.invalidArgument(argumentIndex, "A regular expression can have at most " + MAX_PATTERN_LENGTH + " characters.");
+            throw FunctionArguments.invalidArgument(
+                    argumentIndex, "A regular expression can have at most " + MAX_PATTERN_LENGTH + " characters.");
         }
         if (RegexSize.estimate(text) > MAX_EXPANDED_SIZE) {
-            throw FunctionArguments.invalidArgument(argumentIndex, "The regular expression is too large once its counted repetitions are expanded.");
+            throw FunctionArguments.invalidArgument(
+                    argumentIndex, "The regular expression is too large once its counted repetitions are expanded.");
         }
         Pattern pattern;
         try {
             pattern = Pattern.compile(NAMED_GROUP_START.matcher(text).replaceAll("(?P<"));
         } catch (PatternSyntaxException e) {
-            throw FunctionArguments.invalidArgument(argumentIndex, "Invalid regular expression: " + e.getDescription() + ".");
+            throw FunctionArguments.invalidArgument(
+                    argumentIndex, "Invalid regular expression: " + e.getDescription() + ".");
         }
         int namedGroupCount = pattern.namedGroups().size();
         if (argumentIndex == 0 && namedGroupCount > 0 && namedGroupCount != pattern.groupCount()) {

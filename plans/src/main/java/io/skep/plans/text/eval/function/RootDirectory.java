@@ -46,7 +46,8 @@ record RootDirectory(Path path) {
     static String expandHome(String pathText) {
         if (!pathText.equals("~") && !pathText.startsWith("~/")) {
             if (pathText.startsWith("~")) {
-                throw FunctionArguments.invalidArgument(0, "\"~\" can refer only to your own home directory, as in ~/.");
+                throw FunctionArguments.invalidArgument(
+                        0, "\"~\" can refer only to your own home directory, as in ~/.");
             }
             return pathText;
         }
@@ -70,7 +71,8 @@ record RootDirectory(Path path) {
         } catch (NoSuchFileException e) {
             throw FunctionArguments.invalidArgument(0, "File \"" + pathText + "\" does not exist (" + file + ").");
         } catch (IOException e) {
-            throw FunctionArguments.invalidArgument(0, "Cannot read file \"" + pathText + "\": " + e.getMessage() + ".");
+            throw FunctionArguments.invalidArgument(
+                    0, "Cannot read file \"" + pathText + "\": " + e.getMessage() + ".");
         }
     }
 
@@ -79,7 +81,8 @@ record RootDirectory(Path path) {
         try {
             return UserFiles.decode(readBytes(pathText));
         } catch (CharacterCodingException e) {
-            throw FunctionArguments.invalidArgument(0, "The file is not UTF-8 text. Use filebase64 to read binary files.");
+            throw FunctionArguments.invalidArgument(
+                    0, "The file is not UTF-8 text. Use filebase64 to read binary files.");
         }
     }
 }

@@ -76,7 +76,8 @@ final class SetFunctions {
 
     private static List<Value> unify(List<Value> items) {
         return Unification.unify(items)
-                .orElseThrow(() -> FunctionArguments.invalidArgument(0, "All elements of a set must have the same type."));
+                .orElseThrow(
+                        () -> FunctionArguments.invalidArgument(0, "All elements of a set must have the same type."));
     }
 
     private static Value product(FunctionArguments args) {

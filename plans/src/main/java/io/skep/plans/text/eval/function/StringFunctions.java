@@ -29,8 +29,8 @@ final class StringFunctions {
             Function.named("title").param(TEXT, "str").implementedBy(args -> new Text(toTitleCase(args.text(0)))),
             Function.named("strrev")
                     .param(TEXT, "str")
-                    .implementedBy(args ->
-                            new Text(String.join("", Graphemes.split(args.text(0)).reversed()))),
+                    .implementedBy(args -> new Text(
+                            String.join("", Graphemes.split(args.text(0)).reversed()))),
             Function.named("chomp")
                     .param(TEXT, "str")
                     .implementedBy(args -> new Text(args.text(0).replaceAll("[\\r\\n]+\\z", ""))),
@@ -62,7 +62,10 @@ final class StringFunctions {
                     .param(TEXT, "str")
                     .param(TEXT, "substr")
                     .implementedBy(args -> new Bool(args.text(0).contains(args.text(1)))),
-            Function.named("join").param(TEXT, "separator").varargs(LIST, "lists").implementedBy(StringFunctions::join),
+            Function.named("join")
+                    .param(TEXT, "separator")
+                    .varargs(LIST, "lists")
+                    .implementedBy(StringFunctions::join),
             Function.named("split").param(TEXT, "separator").param(TEXT, "str").implementedBy(StringFunctions::split));
 
     private StringFunctions() {}
@@ -106,7 +109,8 @@ final class StringFunctions {
         if (spaces < 0) {
             throw FunctionArguments.invalidArgument(0, "The number of spaces must not be negative.");
         }
-        ValueLimits.checkStringLength((long) spaces * args.text(1).lines().count() + args.text(1).length());
+        ValueLimits.checkStringLength(
+                (long) spaces * args.text(1).lines().count() + args.text(1).length());
         return new Text(args.text(1).replace("\n", "\n" + " ".repeat(spaces)));
     }
 
@@ -159,7 +163,8 @@ final class StringFunctions {
             parts.addAll(args.strings(index));
         }
         long separators = (long) parts.size() * args.text(0).length();
-        ValueLimits.checkStringLength(separators + parts.stream().mapToLong(String::length).sum());
+        ValueLimits.checkStringLength(
+                separators + parts.stream().mapToLong(String::length).sum());
         return new Text(String.join(args.text(0), parts));
     }
 

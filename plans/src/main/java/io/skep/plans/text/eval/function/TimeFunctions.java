@@ -71,7 +71,8 @@ final class TimeFunctions {
         } catch (DateTimeException e) {
             throw FunctionArguments.invalidArgument(index, "The timestamp " + text + " is not a valid date and time.");
         }
-        throw FunctionArguments.invalidArgument(index, "The timestamp must be in RFC 3339 format, such as 2026-11-21T10:00:00Z.");
+        throw FunctionArguments.invalidArgument(
+                index, "The timestamp must be in RFC 3339 format, such as 2026-11-21T10:00:00Z.");
     }
 
     private static String add(OffsetDateTime time, Duration duration) {
@@ -100,9 +101,12 @@ final class TimeFunctions {
             nanoseconds = nanoseconds.add(new BigDecimal(component.group(1)).multiply(unit));
             position = component.end();
         }
-        if (position == 0 || position < unsigned.length() || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+        if (position == 0
+                || position < unsigned.length()
+                || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
             throw FunctionArguments.invalidArgument(
-                    1, "Invalid duration. Use a value such as \"1h30m\" or \"-10s\", with the units h, m, s, ms, us and ns.");
+                    1,
+                    "Invalid duration. Use a value such as \"1h30m\" or \"-10s\", with the units h, m, s, ms, us and ns.");
         }
         Duration duration = Duration.ofNanos(nanoseconds.longValue());
         return text.startsWith("-") ? duration.negated() : duration;

@@ -90,7 +90,8 @@ final class YamlDecoder {
         TreeMap<String, Value> entries = new TreeMap<>();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             String key = Conversions.toText(decode(entry.getKey()))
-                    .orElseThrow(() -> FunctionArguments.invalidArgument(0, "The YAML contains a key that is not a string."))
+                    .orElseThrow(
+                            () -> FunctionArguments.invalidArgument(0, "The YAML contains a key that is not a string."))
                     .text();
             entries.put(key, decode(entry.getValue()));
         }

@@ -135,7 +135,8 @@ public final class Example {
     }
 
     /** A block type whose resource, if it creates one, uses the block's body as its spec. */
-    private record FakeBlockType(String name, boolean hasLabel, Schema schema, List<String> outputs, boolean createsResource)
+    private record FakeBlockType(
+            String name, boolean hasLabel, Schema schema, List<String> outputs, boolean createsResource)
             implements BlockType {
         @Override
         public List<Resource> resources(EvaluatedBlock block) {

@@ -154,9 +154,12 @@ class ExpressionResolverTest {
                         Path.of("demo"),
                         topology.sources(),
                         topology.variables(),
-                        List.of(new VariableInput.Flag("b", "from file"), new VariableInput.Flag("d", "{ x = \"y\" }")));
+                        List.of(
+                                new VariableInput.Flag("b", "from file"),
+                                new VariableInput.Flag("d", "{ x = \"y\" }")));
 
-        assertThat(ValuePrinter.print(new Entries(plaintext))).isEqualTo("{a = \"two\", b = \"from file\", d = {x = \"y\"}}");
+        assertThat(ValuePrinter.print(new Entries(plaintext)))
+                .isEqualTo("{a = \"two\", b = \"from file\", d = {x = \"y\"}}");
         assertThat(diagnostics.list()).isEmpty();
     }
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests evaluating expressions against a loaded topology, as topology tests do. */
 class ExpressionSessionTest {
 
-    private static final SourceRange TEST_RANGE = new SourceRange("t.skeptest.hcl", SourcePosition.START, SourcePosition.START);
+    private static final SourceRange TEST_RANGE =
+            new SourceRange("t.skeptest.hcl", SourcePosition.START, SourcePosition.START);
 
     @TempDir
     private Path directory;
@@ -39,8 +40,7 @@ class ExpressionSessionTest {
     }
 
     private static String evaluate(ExpressionSession session, String text) {
-        return session
-                .evaluate(new SourceFile("t", text))
+        return session.evaluate(new SourceFile("t", text))
                 .value()
                 .map(ValuePrinter::print)
                 .orElse("nothing");
@@ -55,7 +55,8 @@ class ExpressionSessionTest {
         assertThat(evaluate(initial, "local.id")).isEqualTo("(known after apply)");
 
         ExpressionSession resolved = initial.withKnownValues(
-                value -> OpaqueValues.isUnknown(value) ? Values.text("known") : value, Map.of("more", Values.text("also")));
+                value -> OpaqueValues.isUnknown(value) ? Values.text("known") : value,
+                Map.of("more", Values.text("also")));
 
         assertThat(evaluate(resolved, "local.id")).isEqualTo("\"known\"");
         assertThat(evaluate(resolved, "more")).isEqualTo("\"also\"");
@@ -98,7 +99,8 @@ class ExpressionSessionTest {
         assertThat(diagnostics.list())
                 .extracting(Diagnostic::toString)
                 .contains(
-                        "t.skeptest.hcl:1:1: Sensitive value for variable; \"var.plain\" is not declared sensitive, but" + " was given a sensitive value.",
+                        "t.skeptest.hcl:1:1: Sensitive value for variable; \"var.plain\" is not declared sensitive, but"
+                                + " was given a sensitive value.",
                         "t.skeptest.hcl:1:1: Unknown variable; There is no variable named \"siez\". Did you mean"
                                 + " \"size\"?")
                 .noneMatch(message -> message.contains("hush"));

@@ -64,8 +64,10 @@ class ModuleSecretsTest {
                 "[for word in [\"a\"] : module.one.unmarked]",
             })
     void a_root_output_of_a_sensitive_module_value_must_be_marked_sensitive(String expression) {
-        assertThat(withModuleCalls("output \"shown\" { value = " + expression + " }\n").problems())
-                .containsExactly("main.hcl:17:26: Output refers to sensitive values; The output \"shown\" contains a" + " sensitive value, so it must be marked as sensitive. Add sensitive = true to the block.");
+        assertThat(withModuleCalls("output \"shown\" { value = " + expression + " }\n")
+                        .problems())
+                .containsExactly("main.hcl:17:26: Output refers to sensitive values; The output \"shown\" contains a"
+                        + " sensitive value, so it must be marked as sensitive. Add sensitive = true to the block.");
     }
 
     @ParameterizedTest
@@ -98,7 +100,10 @@ class ModuleSecretsTest {
     void any_constant_true_expression_marks_an_output_sensitive(String trueExpression) {
         assertThat(withSensitiveFlag(trueExpression).problems())
                 .containsExactly(
-                        "inner/main.hcl:2:15: Secret in the topology; This value comes from the topology's files or" + " from a variable that is not sensitive. Plans store both in plain text, so the value" + " would not stay secret. Pass it as a variable with sensitive = true, or read it with" + " sensitive(file(\"...\")).");
+                        "inner/main.hcl:2:15: Secret in the topology; This value comes from the topology's files or"
+                                + " from a variable that is not sensitive. Plans store both in plain text, so the value"
+                                + " would not stay secret. Pass it as a variable with sensitive = true, or read it with"
+                                + " sensitive(file(\"...\")).");
     }
 
     @ParameterizedTest

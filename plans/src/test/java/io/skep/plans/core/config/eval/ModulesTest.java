@@ -86,7 +86,8 @@ class ModulesTest {
 
     @Test
     void modules_support_count_and_nesting() {
-        Topology topology = withShopModule("""
+        Topology topology =
+                withShopModule("""
                 module "outer" {
                   source = "./modules/outer"
                   count  = 2
@@ -234,7 +235,10 @@ class ModulesTest {
                   image  = path.module
                 }
                 output "where" { value = path.root }
-                """).resource("module.shop.service.web").spec().get("image"))
+                """)
+                        .resource("module.shop.service.web")
+                        .spec()
+                        .get("image"))
                 .isEqualTo(Values.text("."));
     }
 
@@ -265,7 +269,8 @@ class ModulesTest {
 
     @Test
     void reports_invalid_module_calls_with_their_location() {
-        assertThat(withShopModule("module \"shop\" { source = \"./modules/shop\" }\n").problems())
+        assertThat(withShopModule("module \"shop\" { source = \"./modules/shop\" }\n")
+                        .problems())
                 .singleElement()
                 .asString()
                 .contains("main.hcl:1:1")

@@ -37,12 +37,14 @@ class OutputConditionsTest {
 
     @Test
     void reads_output_preconditions_in_child_modules() {
-        assertThat(withModuleCall().topology().directives().outputs()).singleElement().satisfies(output -> {
-            assertThat(output.name()).isEqualTo("module.shop.output.words");
-            assertThat(output.asserts()).singleElement().satisfies(condition -> {
-                assertThat(condition.verdict()).isEqualTo(Condition.Verdict.FAILS);
-                assertThat(condition.messageText()).isEqualTo("Too short.");
-            });
-        });
+        assertThat(withModuleCall().topology().directives().outputs())
+                .singleElement()
+                .satisfies(output -> {
+                    assertThat(output.name()).isEqualTo("module.shop.output.words");
+                    assertThat(output.asserts()).singleElement().satisfies(condition -> {
+                        assertThat(condition.verdict()).isEqualTo(Condition.Verdict.FAILS);
+                        assertThat(condition.messageText()).isEqualTo("Too short.");
+                    });
+                });
     }
 }

@@ -43,10 +43,14 @@ class TopologyProblemsTest {
                         """))
                 .containsExactly(
                         "main.hcl:1:1: Missing block; host \"a\" requires the block driver \"...\" { ... }.",
-                        "main.hcl:4:3: Duplicate block; host \"b\" can have only one \"driver\" block. The first is at" + " main.hcl:3:3.",
-                        "main.hcl:7:10: Unknown driver; There is no driver \"lba\". Available: \"generic\", \"lab\"." + " Did you mean \"lab\"?",
-                        "main.hcl:10:3: Wrong number of labels; The block \"driver\" requires exactly one label:" + " \"generic\", \"lab\".",
-                        "main.hcl:12:1: Missing attribute; service \"e\" requires the attribute \"image\": The image its" + " tasks run.");
+                        "main.hcl:4:3: Duplicate block; host \"b\" can have only one \"driver\" block. The first is at"
+                                + " main.hcl:3:3.",
+                        "main.hcl:7:10: Unknown driver; There is no driver \"lba\". Available: \"generic\", \"lab\"."
+                                + " Did you mean \"lab\"?",
+                        "main.hcl:10:3: Wrong number of labels; The block \"driver\" requires exactly one label:"
+                                + " \"generic\", \"lab\".",
+                        "main.hcl:12:1: Missing attribute; service \"e\" requires the attribute \"image\": The image its"
+                                + " tasks run.");
     }
 
     @Test
@@ -93,7 +97,8 @@ class TopologyProblemsTest {
                           c = local.a
                         }
                         """))
-                .containsExactly("main.hcl:2:3: Circular reference; These values depend on each other in a cycle:" + " local.a (main.hcl:2:3) -> local.b (main.hcl:3:3) -> local.c (main.hcl:4:3) -> local.a.");
+                .containsExactly("main.hcl:2:3: Circular reference; These values depend on each other in a cycle:"
+                        + " local.a (main.hcl:2:3) -> local.b (main.hcl:3:3) -> local.c (main.hcl:4:3) -> local.a.");
     }
 
     @Test
@@ -127,9 +132,11 @@ class TopologyProblemsTest {
                 .contains(
                         "main.hcl:2:22: Unknown variable; There is no variable named \"sise\". Declare it with variable"
                                 + " \"sise\" {}. Did you mean \"size\"?",
-                        "main.hcl:3:34: Unknown local value; There is no local value named \"alhpa\". Define it with" + " locals { alhpa = ... }. Did you mean \"alpha\"?",
+                        "main.hcl:3:34: Unknown local value; There is no local value named \"alhpa\". Define it with"
+                                + " locals { alhpa = ... }. Did you mean \"alpha\"?",
                         "main.hcl:6:23: Unknown network; There is no network named \"frnt\". Did you mean \"front\"?",
-                        "main.hcl:6:29: Unknown name; The name \"netwrk\" is not defined in this scope." + " Did you mean \"network\"?");
+                        "main.hcl:6:29: Unknown name; The name \"netwrk\" is not defined in this scope."
+                                + " Did you mean \"network\"?");
     }
 
     @Test
@@ -175,12 +182,17 @@ class TopologyProblemsTest {
                         }
                         """).var("secret", "[\"a\"]").problems())
                 .containsExactly(
-                        "main.hcl:8:26: for_each known only after apply; The number of instances must be known at" + " plan time, but this value depends on the output \"address\" of host.h.",
-                        "main.hcl:9:23: count known only after apply; The number of instances must be known at" + " plan time, but this value depends on the output \"address\" of host.h.",
-                        "main.hcl:10:26: Sensitive value in for_each; A sensitive value cannot determine the" + " instances of a block, because their keys are displayed.",
-                        "main.hcl:11:26: Invalid for_each; \"for_each\" must be a map or a set of strings, but is" + " a list. Convert it with toset(...).",
+                        "main.hcl:8:26: for_each known only after apply; The number of instances must be known at"
+                                + " plan time, but this value depends on the output \"address\" of host.h.",
+                        "main.hcl:9:23: count known only after apply; The number of instances must be known at"
+                                + " plan time, but this value depends on the output \"address\" of host.h.",
+                        "main.hcl:10:26: Sensitive value in for_each; A sensitive value cannot determine the"
+                                + " instances of a block, because their keys are displayed.",
+                        "main.hcl:11:26: Invalid for_each; \"for_each\" must be a map or a set of strings, but is"
+                                + " a list. Convert it with toset(...).",
                         "main.hcl:12:23: Invalid count; \"count\" must be a whole number from 0 to 10000, but is -1.",
-                        "main.hcl:14:3: Both for_each and count; A block may set either \"for_each\" or \"count\"," + " but not both.");
+                        "main.hcl:14:3: Both for_each and count; A block may set either \"for_each\" or \"count\","
+                                + " but not both.");
     }
 
     @Test
@@ -228,10 +240,14 @@ class TopologyProblemsTest {
                         """))
                 .containsExactlyInAnyOrder(
                         "main.hcl:2:14: Wrong type of value; \"image\" must be a string, but it is a list.",
-                        "main.hcl:3:14: Wrong type of value; \"replicas\" must be a whole number, but it is a" + " string, \"many\".",
-                        "main.hcl:5:20: Wrong type of value; \"update.delay\" must be a duration such as \"10s\"," + " \"1m30s\" or \"500ms\", but it is a string, \"soon\".",
-                        "main.hcl:8:27: Wrong type of value; \"driver.lab.memory\" must be a size such as \"512m\"," + " \"2g\" or a number of bytes, but it is a string, \"much\".",
-                        "main.hcl:10:24: Wrong type of value; \"driver\" must be one of \"overlay\", \"bridge\", but" + " it is a string, \"overly\". Did you mean \"overlay\"?");
+                        "main.hcl:3:14: Wrong type of value; \"replicas\" must be a whole number, but it is a"
+                                + " string, \"many\".",
+                        "main.hcl:5:20: Wrong type of value; \"update.delay\" must be a duration such as \"10s\","
+                                + " \"1m30s\" or \"500ms\", but it is a string, \"soon\".",
+                        "main.hcl:8:27: Wrong type of value; \"driver.lab.memory\" must be a size such as \"512m\","
+                                + " \"2g\" or a number of bytes, but it is a string, \"much\".",
+                        "main.hcl:10:24: Wrong type of value; \"driver\" must be one of \"overlay\", \"bridge\", but"
+                                + " it is a string, \"overly\". Did you mean \"overlay\"?");
     }
 
     @Test
@@ -245,7 +261,8 @@ class TopologyProblemsTest {
                           networks = [host.h]
                         }
                         """))
-                .containsExactly("main.hcl:6:14: Wrong kind of reference; \"networks[0]\" must be a network reference" + " (network.NAME) or name, but it is host.h.");
+                .containsExactly("main.hcl:6:14: Wrong kind of reference; \"networks[0]\" must be a network reference"
+                        + " (network.NAME) or name, but it is host.h.");
     }
 
     @Test
@@ -259,7 +276,8 @@ class TopologyProblemsTest {
                         output "b" { valeu = 1 }
                         """).var("p", "x").problems())
                 .containsExactly(
-                        "main.hcl:5:22: Output refers to sensitive values; The output \"a\" contains a sensitive" + " value, so it must be marked as sensitive. Add sensitive = true to the block.",
+                        "main.hcl:5:22: Output refers to sensitive values; The output \"a\" contains a sensitive"
+                                + " value, so it must be marked as sensitive. Add sensitive = true to the block.",
                         "main.hcl:6:14: Unknown attribute; output \"b\" has no attribute \"valeu\". Did you mean"
                                 + " \"value\"?",
                         "main.hcl:6:1: Missing attribute; An output requires the attribute \"value\".");
@@ -287,8 +305,9 @@ class TopologyProblemsTest {
                           sensitive = true
                         }
                         """))
-                .containsExactly(
-                        "main.hcl:2:3: Secret in the topology; The sensitive variable \"p\" must not have a" + " default, because saved plans contain the topology's files. Remove the default and set" + " the value with SKEP_VAR_p.");
+                .containsExactly("main.hcl:2:3: Secret in the topology; The sensitive variable \"p\" must not have a"
+                        + " default, because saved plans contain the topology's files. Remove the default and set"
+                        + " the value with SKEP_VAR_p.");
     }
 
     private static List<String> problems(String hcl) {

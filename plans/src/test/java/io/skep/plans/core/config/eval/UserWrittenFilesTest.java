@@ -93,7 +93,8 @@ class UserWrittenFilesTest {
         write("marked.txt", "\uFEFFa:\t${1}");
         write(
                 "main.hcl",
-                assertionBlock("file(\"wide.txt\") == \"Köln\" && yamldecode(templatefile(\"marked.txt\", {})).a == 1"));
+                assertionBlock(
+                        "file(\"wide.txt\") == \"Köln\" && yamldecode(templatefile(\"marked.txt\", {})).a == 1"));
 
         assertThat(renderDiagnostics(Map.of())).isEmpty();
     }
@@ -118,7 +119,9 @@ class UserWrittenFilesTest {
     void a_bare_yaml_number_without_a_type_gets_a_warning_if_its_spelling_is_lost() throws IOException {
         write("topology.yaml", "locals: {version: 20.10, port: 8080}\nvariable: {umask: {default: 0027}}");
 
-        assertThat(renderDiagnostics(Map.of())).contains("number 20.1,", "number 27,").doesNotContain("number 8080", "Error");
+        assertThat(renderDiagnostics(Map.of()))
+                .contains("number 20.1,", "number 27,")
+                .doesNotContain("number 8080", "Error");
     }
 
     @Test

@@ -74,7 +74,8 @@ class VariablesTest {
                 "tuple([string]) | [] | \"var.v\" must be tuple([string]), but is a list.",
                 "tuple([number]) | [\"x\"] | \"var.v[0]\" must be number, but is a string.",
                 "object({a = number}) | {a = \"x\"} | \"var.v.a\" must be number, but is a string.",
-                "list(string) | a b | \"var.v\" must be list(string), but the value from -var v is not a valid" + " expression",
+                "list(string) | a b | \"var.v\" must be list(string), but the value from -var v is not a valid"
+                        + " expression",
             })
     void rejects_a_value_of_the_wrong_type(String type, String input, String detail) {
         assertThat(Example.of("variable \"v\" { type = " + type + " }")
@@ -96,7 +97,9 @@ class VariablesTest {
     @Test
     void explains_how_to_set_a_variable_that_has_no_value() {
         assertThat(Example.of("variable \"v\" {}").problems())
-                .containsExactly("main.hcl:1:1: No value for variable; The variable \"v\" is not set and has no default." + " Set it with -var v=..., with SKEP_VAR_v or in skep.skepvars.");
+                .containsExactly(
+                        "main.hcl:1:1: No value for variable; The variable \"v\" is not set and has no default."
+                                + " Set it with -var v=..., with SKEP_VAR_v or in skep.skepvars.");
     }
 
     @Test
@@ -104,7 +107,8 @@ class VariablesTest {
         assertThat(Example.of("variable \"size\" { default = 1 }")
                         .var("sise", "2")
                         .problems())
-                .containsExactly("Unknown variable; There is no variable named \"sise\", but -var sets it. Did you mean" + " \"size\"?");
+                .containsExactly("Unknown variable; There is no variable named \"sise\", but -var sets it. Did you mean"
+                        + " \"size\"?");
     }
 
     @Test
@@ -150,9 +154,11 @@ class VariablesTest {
         Path extraFile = write("more.skepvars", "d = \"more\"\ne = \"more\"\n");
         Map<String, String> environment = Map.of("SKEP_VAR_a", "env", "SKEP_VAR_b", "env", "SKEP_VAR_zzz", "unused");
 
-        assertThat(loadVariables(environment, new VariableInput.VarFile(extraFile), new VariableInput.Flag("e", "typed")))
+        assertThat(loadVariables(
+                        environment, new VariableInput.VarFile(extraFile), new VariableInput.Flag("e", "typed")))
                 .isEqualTo("{a = \"env\", b = \"skep\", c = \"second\", d = \"more\", e = \"typed\"}");
-        assertThat(loadVariables(environment, new VariableInput.Flag("e", "typed"), new VariableInput.VarFile(extraFile)))
+        assertThat(loadVariables(
+                        environment, new VariableInput.Flag("e", "typed"), new VariableInput.VarFile(extraFile)))
                 .endsWith("e = \"more\"}");
     }
 

@@ -43,7 +43,8 @@ class LocalEnvironmentTest {
         assertThat(result).isInstanceOfSatisfying(Secret.class, secret -> {
             assertThat(secret.inner()).isEqualTo(Values.text("x-one"));
             assertThat(secret.source().captured()).isEqualTo(Entries.NONE);
-            ExpressionResolver resolver = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions(Map.of("DB", "two")));
+            ExpressionResolver resolver =
+                    new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions(Map.of("DB", "two")));
             assertThat(resolver.resolve(secret.source(), _ -> Optional.empty()).map(Values::revealed))
                     .contains(Values.text("x-two"));
         });
@@ -95,8 +96,8 @@ class LocalEnvironmentTest {
     void defers_a_program_with_unknown_arguments() {
         Scope scope = Scope.ofValues(new TreeMap<>(
                 Map.of("name", new Value.Later(new Source("host.a.name", Entries.NONE), new TreeSet<>()))));
-        Optional<Value> value =
-                Evaluator.forReevaluation(functions(Map.of())).evaluate(parse("program(\"echo\", name)"), scope, diagnostics);
+        Optional<Value> value = Evaluator.forReevaluation(functions(Map.of()))
+                .evaluate(parse("program(\"echo\", name)"), scope, diagnostics);
         assertThat(value).get().isInstanceOf(Value.Later.class);
     }
 

@@ -50,7 +50,8 @@ class UserFilesTest {
     void variable_files_are_not_kept_for_diagnostics(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("values.json"), "{}");
         List<SourceFile> loadedFiles = new ArrayList<>();
-        assertThat(new TopologyFiles(loadedFiles, new Diagnostics()).readVariableFile(file)).isPresent();
+        assertThat(new TopologyFiles(loadedFiles, new Diagnostics()).readVariableFile(file))
+                .isPresent();
         assertThat(loadedFiles).isEmpty();
     }
 }

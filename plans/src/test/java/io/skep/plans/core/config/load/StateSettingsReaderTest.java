@@ -34,8 +34,12 @@ class StateSettingsReaderTest {
                 }
                 """;
 
-        assertThat(readSettings("default", hcl)).extracting("topology", "workspace").containsExactly("shop", "default");
-        assertThat(readSettings("staging", hcl)).extracting("topology", "workspace").containsExactly("shop-staging", "staging");
+        assertThat(readSettings("default", hcl))
+                .extracting("topology", "workspace")
+                .containsExactly("shop", "default");
+        assertThat(readSettings("staging", hcl))
+                .extracting("topology", "workspace")
+                .containsExactly("shop-staging", "staging");
     }
 
     @Test

@@ -170,7 +170,8 @@ class TopologyReaderTest {
                         """).resource("service.s[\"delta\"]");
 
         assertThat(service.dependencies()).containsExactly(Address.each("host", "worker", "delta"));
-        assertThat(ValuePrinter.print(((Later) service.spec().get("image")).source().captured()))
+        assertThat(ValuePrinter.print(
+                        ((Later) service.spec().get("image")).source().captured()))
                 .isEqualTo("{each = {key = \"delta\"}, host = {worker = {delta = {address = (known after apply)}}}}");
     }
 

@@ -93,6 +93,7 @@ public final class AlpinePackages implements EngineInstaller {
 
     @Override
     public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n"));
+        return Optional.of(
+                PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n"));
     }
 }

@@ -22,7 +22,6 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
     /** The directory on the host that contains all extracted archives. */
     public static final String VERSIONS_DIRECTORY = EngineFiles.STATIC_VERSIONS;
 
-
     @Override
     public boolean matches(HostFacts facts) {
         return facts.usesSystemd();
@@ -47,7 +46,8 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
     /** Extracts the archive next to the existing ones, which does not affect the running engine. */
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return scriptCommand(PackageScript.waitForCloudInit(facts) + """
+        return scriptCommand(PackageScript.waitForCloudInit(facts)
+                + """
                 umask 022
                 folder=%1$s
                 [ ! -x "$folder/dockerd" ] || exit 0
@@ -143,7 +143,8 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
 
     @Override
     public Command checkUpToDate() {
-        return Command.readOnly("sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + installDirectory() + " ]");
+        return Command.readOnly(
+                "sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + installDirectory() + " ]");
     }
 
     /** Returns a no-op, because no package manager upgrades these binaries. */

@@ -21,13 +21,15 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /** The packages provided by Debian and Ubuntu. */
     static final AptPackages DISTRIBUTION = new AptPackages(
-            DISTRIBUTION_NAMES, concat(DOCKER_NAMES, "docker-ce-rootless-extras", "docker-buildx-plugin", "docker-compose-plugin"));
+            DISTRIBUTION_NAMES,
+            concat(DOCKER_NAMES, "docker-ce-rootless-extras", "docker-buildx-plugin", "docker-compose-plugin"));
 
     /** The packages provided by Docker. */
     static final AptPackages DOCKER = new AptPackages(DOCKER_NAMES, concat(DISTRIBUTION_NAMES, "podman-docker"));
 
     /** Both sets, for commands that act on whichever one is installed. */
-    static final AptPackages EITHER = new AptPackages(concat(DISTRIBUTION_NAMES, DOCKER_NAMES.toArray(String[]::new)), List.of());
+    static final AptPackages EITHER =
+            new AptPackages(concat(DISTRIBUTION_NAMES, DOCKER_NAMES.toArray(String[]::new)), List.of());
 
     /** Matches the dpkg states of a fully or partially installed package. */
     private static final String INSTALLED_STATES = "'^(installed|unpacked|half-|triggers-)'";
@@ -47,8 +49,7 @@ record AptPackages(List<String> names, List<String> replaced) {
      * @param packageSpecs package names, optionally with versions, such as {@code docker.io=20.10.24}
      */
     Command install(List<String> packageSpecs) {
-        return AptScript.of(
-                """
+        return AptScript.of("""
                 held=$(apt-mark showhold)
                 apt-mark unhold %1$s > /dev/null 2>&1
                 away=
@@ -67,8 +68,12 @@ record AptPackages(List<String> names, List<String> replaced) {
                 status=$?
                 if grep -qs '^# skep' $policy; then rm -f $policy; fi
                 [ -z "$away" ] || systemctl unmask docker.service docker.socket containerd.service > /dev/null 2>&1
-                """.formatted(String.join(" ", names), String.join(" ", replaced), Command.quoteAll(packageSpecs), INSTALLED_STATES)
-                        + markScript("hold", String.join(" ", names) + " $held") + "exit $status\n");
+                """.formatted(
+                                String.join(" ", names),
+                                String.join(" ", replaced),
+                                Command.quoteAll(packageSpecs),
+                                INSTALLED_STATES)
+                + markScript("hold", String.join(" ", names) + " $held") + "exit $status\n");
     }
 
     /** Returns a command that downloads packages into apt's cache without releasing holds. */
@@ -130,7 +135,9 @@ record AptPackages(List<String> names, List<String> replaced) {
     /** Returns a read-only command that succeeds if a package is fully or partially installed. */
     static Command checkInstalled(String name) {
         return Command.readOnly(
-                "sh", "-c", "dpkg-query -W -f '${db:Status-Status}' " + name + " 2> /dev/null | grep -qE " + INSTALLED_STATES);
+                "sh",
+                "-c",
+                "dpkg-query -W -f '${db:Status-Status}' " + name + " 2> /dev/null | grep -qE " + INSTALLED_STATES);
     }
 
     /**

@@ -78,7 +78,8 @@ public final class DebianPackages implements EngineInstaller {
     /** Skips the update if the package indexes are less than a day old, unless it is forced. */
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return AptScript.of(PackageScript.waitForCloudInit(facts) + (forceUpdate ? "" : AptScript.EXIT_IF_INDEXES_RECENT) + "apt update\n");
+        return AptScript.of(PackageScript.waitForCloudInit(facts)
+                + (forceUpdate ? "" : AptScript.EXIT_IF_INDEXES_RECENT) + "apt update\n");
     }
 
     @Override

@@ -95,7 +95,8 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
         specs.add(withVersion(ENGINE_PACKAGE, engine));
         specs.add(withVersion(CLI_PACKAGE, engine.filter(available.getOrDefault(CLI_PACKAGE, List.of())::contains)));
         specs.add(withVersion(
-                CONTAINERD_PACKAGE, available.getOrDefault(CONTAINERD_PACKAGE, List.of()).stream().findFirst()));
+                CONTAINERD_PACKAGE,
+                available.getOrDefault(CONTAINERD_PACKAGE, List.of()).stream().findFirst()));
         return specs;
     }
 

@@ -54,8 +54,9 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
 
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return AptScript.of(
-                InstallerFile.REFUSE_FUNCTION + PackageScript.waitForCloudInit(facts) + repository().script(packages, archivePath()));
+        return AptScript.of(InstallerFile.REFUSE_FUNCTION
+                + PackageScript.waitForCloudInit(facts)
+                + repository().script(packages, archivePath()));
     }
 
     /** Returns false, because a file that is pinned by its checksum cannot change. */
@@ -100,7 +101,8 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
 
     @Override
     public Command install(Optional<String> version, String listing) {
-        Optional<String> exact = version.or(() -> parseVersions(listing).stream().findFirst());
+        Optional<String> exact =
+                version.or(() -> parseVersions(listing).stream().findFirst());
         String directory = directoryContaining(exact.orElse(""), listing);
         String available = filterByDirectory(directory, listing);
         Command installation = AptMadison.parseVersions(available).containsKey(DOCKER_CE)
@@ -116,14 +118,18 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
         return parseVersions(listing).contains(version)
                 ? packageDirectory()
                 : listing.lines()
-                        .filter(line -> rollbackVersions(line).contains(version) && line.contains(PACKAGES_DIRECTORY + "/"))
-                        .map(line -> line.substring(line.indexOf(PACKAGES_DIRECTORY + "/")).split(" ", 2)[0])
+                        .filter(line ->
+                                rollbackVersions(line).contains(version) && line.contains(PACKAGES_DIRECTORY + "/"))
+                        .map(line -> line.substring(line.indexOf(PACKAGES_DIRECTORY + "/"))
+                                .split(" ", 2)[0])
                         .findFirst()
                         .orElse(packageDirectory());
     }
 
     private static String filterByDirectory(String directory, String listing) {
-        return listing.lines().filter(line -> line.contains(directory + " ")).reduce("", (all, line) -> all + line + "\n");
+        return listing.lines()
+                .filter(line -> line.contains(directory + " "))
+                .reduce("", (all, line) -> all + line + "\n");
     }
 
     @Override

@@ -89,7 +89,9 @@ final class RepositoryScript {
      * @param forceUpdate whether to update indexes that are still recent
      */
     static String of(AptRepository repository, boolean forceUpdate) {
-        String updateScript = forceUpdate ? "apt update\n" : EXIT_IF_CONFIGURED + "(\n" + AptScript.EXIT_IF_INDEXES_RECENT + "apt update\n)\n";
+        String updateScript = forceUpdate
+                ? "apt update\n"
+                : EXIT_IF_CONFIGURED + "(\n" + AptScript.EXIT_IF_INDEXES_RECENT + "apt update\n)\n";
         return "umask 022"
                 + "\nurl=" + quote(repository.url())
                 + "\npinned=" + repository.fingerprint()

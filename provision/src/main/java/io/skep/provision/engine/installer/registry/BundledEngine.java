@@ -59,8 +59,10 @@ public final class BundledEngine {
             return withContents(spec, file.get(), bundle.manifest());
         } catch (IOException e) {
             // BundleCheck reports the problem if the bundle is actually needed.
-            return stored.filter(prior -> bundlePath(prior).equals(file) && installsEngine(prior) == installsEngine(spec))
-                    .map(prior -> withPreloadedImages(spec.with(BUNDLE_KEY, prior.get(BUNDLE_KEY)), bundledImages(prior, file.get())))
+            return stored.filter(
+                            prior -> bundlePath(prior).equals(file) && installsEngine(prior) == installsEngine(spec))
+                    .map(prior -> withPreloadedImages(
+                            spec.with(BUNDLE_KEY, prior.get(BUNDLE_KEY)), bundledImages(prior, file.get())))
                     .orElse(spec);
         }
     }
@@ -100,7 +102,8 @@ public final class BundledEngine {
 
     /** Returns whether a spec has already been expanded from its bundle. */
     public static boolean isExpanded(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, BUNDLE_KEY), EngineSource.SHA256).isPresent()
+        return Values.textOf(Values.entriesOf(spec, BUNDLE_KEY), EngineSource.SHA256)
+                        .isPresent()
                 || !bundledImages(spec, bundlePath(spec).orElse("")).isEmpty();
     }
 

@@ -42,7 +42,9 @@ public final class EngineSources {
             case DISTRIBUTION -> Installers.find(facts);
             case DOCKER -> dockerInstaller(facts, DockerRepository.of(spec));
             case ARCHIVE ->
-                installerFile(spec, source).<EngineInstaller>map(BinaryArchive::new).filter(installer -> installer.matches(facts));
+                installerFile(spec, source)
+                        .<EngineInstaller>map(BinaryArchive::new)
+                        .filter(installer -> installer.matches(facts));
             case BUNDLE -> bundleInstaller(spec).filter(installer -> installer.matches(facts));
             case SCRIPT ->
                 installerFile(spec, source)
@@ -60,7 +62,8 @@ public final class EngineSources {
      */
     public static EngineInstaller require(String host, HostFacts facts, Entries spec) {
         return find(facts, spec)
-                .orElseThrow(() -> new UserError(host + ": " + unsupportedReason(facts, spec) + ". Install Docker Engine on the host manually, and skep will configure it"));
+                .orElseThrow(() -> new UserError(host + ": " + unsupportedReason(facts, spec)
+                        + ". Install Docker Engine on the host manually, and skep will configure it"));
     }
 
     /** Returns a message that explains why no installer supports the host. */
@@ -68,13 +71,24 @@ public final class EngineSources {
         return switch (configuredSource(spec)) {
             case DISTRIBUTION -> Installers.unsupportedReason(facts);
             case DOCKER ->
-                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd; this host runs "
+                        + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case ARCHIVE, SCRIPT ->
-                "installing Docker Engine from an archive or a script requires Linux with systemd; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "installing Docker Engine from an archive or a script requires Linux with systemd; this host runs "
+                        + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case BUNDLE ->
-                "the engine in the bundle is for " + (BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES).isPresent() ? "Debian and Ubuntu" : "Linux with systemd") + "; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "the engine in the bundle is for "
+                        + (BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES)
+                                        .isPresent()
+                                ? "Debian and Ubuntu"
+                                : "Linux with systemd")
+                        + "; this host runs " + facts.displayName()
+                        + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case NONE ->
-                "source = \"none\" prevents skep from installing Docker Engine" + Values.textOf(spec, EngineSpec.VERSION).map(version -> " " + version).orElse("");
+                "source = \"none\" prevents skep from installing Docker Engine"
+                        + Values.textOf(spec, EngineSpec.VERSION)
+                                .map(version -> " " + version)
+                                .orElse("");
         };
     }
 
@@ -86,7 +100,8 @@ public final class EngineSources {
             throws RemoteException, InterruptedException {
         for (EngineSource source : sourcesByPriority(spec)) {
             Optional<EngineInstaller> installer = find(facts, spec, source);
-            if (installer.isPresent() && host.look(installer.get().checkOrigin()).isSuccess()) {
+            if (installer.isPresent()
+                    && host.look(installer.get().checkOrigin()).isSuccess()) {
                 return Optional.of(source);
             }
         }
@@ -111,7 +126,8 @@ public final class EngineSources {
     }
 
     private static Optional<EngineInstaller> dockerInstaller(HostFacts facts, DockerRepository docker) {
-        return Stream.concat(Stream.of(new DockerPackages(docker, facts)), RpmPackages.dockerInstallers(docker).stream())
+        return Stream.concat(
+                        Stream.of(new DockerPackages(docker, facts)), RpmPackages.dockerInstallers(docker).stream())
                 .filter(installer -> installer.matches(facts))
                 .findFirst();
     }
@@ -119,7 +135,8 @@ public final class EngineSources {
     private static Optional<EngineInstaller> bundleInstaller(Entries spec) {
         return BundledEngine.enginePart(spec, BundlePart.Kind.ARCHIVE)
                 .<EngineInstaller>map(BinaryArchive::new)
-                .or(() -> BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES).map(OfflinePackages::new));
+                .or(() ->
+                        BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES).map(OfflinePackages::new));
     }
 
     /**

@@ -34,6 +34,9 @@ public final class Installers {
 
     /** Returns a message that explains why no installer supports the host. */
     public static String unsupportedReason(HostFacts facts) {
-        return "skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, " + "SUSE, Alpine and Arch; this host runs " + facts.displayName() + " with " + (facts.init().isEmpty() ? "an unknown init system" : facts.init()) + " and " + (facts.packageManager().isEmpty() ? "no known package manager" : facts.packageManager());
+        return "skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, "
+                + "SUSE, Alpine and Arch; this host runs " + facts.displayName() + " with "
+                + (facts.init().isEmpty() ? "an unknown init system" : facts.init()) + " and "
+                + (facts.packageManager().isEmpty() ? "no known package manager" : facts.packageManager());
     }
 }

@@ -62,12 +62,18 @@ public record RpmPackages(
 
     private static EngineInstaller dockerInstaller(DockerRepository docker, String directory, Set<String> systems) {
         return new RpmPackages(
-                docker.description(), systems, "docker-ce", "docker-ce-cli", Optional.of(RpmRepository.of(docker, directory)));
+                docker.description(),
+                systems,
+                "docker-ce",
+                "docker-ce-cli",
+                Optional.of(RpmRepository.of(docker, directory)));
     }
 
     @Override
     public boolean matches(HostFacts facts) {
-        return systems.contains(facts.system()) && facts.usesSystemd() && PACKAGE_MANAGERS.contains(facts.packageManager());
+        return systems.contains(facts.system())
+                && facts.usesSystemd()
+                && PACKAGE_MANAGERS.contains(facts.packageManager());
     }
 
     @Override
@@ -92,7 +98,10 @@ public record RpmPackages(
     @Override
     public Command listVersions() {
         return Command.readOnly(
-                "sh", "-c", FIND_PACKAGE_MANAGER + "\"$tool\" -q -C list --showduplicates " + enginePackage + " " + cliPackage + "\nexit 0\n");
+                "sh",
+                "-c",
+                FIND_PACKAGE_MANAGER + "\"$tool\" -q -C list --showduplicates " + enginePackage + " " + cliPackage
+                        + "\nexit 0\n");
     }
 
     @Override
@@ -135,7 +144,10 @@ public record RpmPackages(
     @Override
     public Command releaseHold() {
         return Command.mutating(
-                "sh", "-c", FIND_PACKAGE_MANAGER + "\"$tool\" -q -y versionlock delete " + lockedPackages() + " > /dev/null 2>&1\nexit 0\n");
+                "sh",
+                "-c",
+                FIND_PACKAGE_MANAGER + "\"$tool\" -q -y versionlock delete " + lockedPackages()
+                        + " > /dev/null 2>&1\nexit 0\n");
     }
 
     private String lockedPackages() {
@@ -144,13 +156,13 @@ public record RpmPackages(
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(PackageScript.of(
-                FIND_PACKAGE_MANAGER + "\"$tool\" -y remove " + enginePackage + " " + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT));
+        return Optional.of(PackageScript.of(FIND_PACKAGE_MANAGER + "\"$tool\" -y remove " + enginePackage + " "
+                + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT));
     }
 
     @Override
     public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(PackageScript.of(
-                PackageScript.waitForCloudInit(facts) + FIND_PACKAGE_MANAGER + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n"));
+        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + FIND_PACKAGE_MANAGER
+                + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n"));
     }
 }

@@ -47,7 +47,9 @@ public record InstallScript(InstallerFile script, String version) implements Eng
 
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return PackageScript.of(InstallerFile.REFUSE_FUNCTION + PackageScript.waitForCloudInit(facts) + script.fetchAndVerifyScript(remotePath()));
+        return PackageScript.of(InstallerFile.REFUSE_FUNCTION
+                + PackageScript.waitForCloudInit(facts)
+                + script.fetchAndVerifyScript(remotePath()));
     }
 
     @Override

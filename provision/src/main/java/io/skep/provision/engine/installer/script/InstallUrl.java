@@ -18,8 +18,9 @@ public record InstallUrl(String url) {
      * succeeds, so a partial installation is retried.
      */
     public Command install(HostFacts facts) {
-        return PackageScript.of(
-                InstallerFile.REFUSE_FUNCTION + PackageScript.waitForCloudInit(facts) + """
+        return PackageScript.of(InstallerFile.REFUSE_FUNCTION
+                + PackageScript.waitForCloudInit(facts)
+                + """
                 packed=/var/lib/skep/install-url.sh
                 mkdir -p /var/lib/skep
                 exec 9> "$packed.lock"

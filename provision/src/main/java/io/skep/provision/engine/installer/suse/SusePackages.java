@@ -62,8 +62,8 @@ public final class SusePackages implements EngineInstaller {
     /** Keeps package indexes that zypper considers current, unless an update is forced. */
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return PackageScript.of(
-                PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh" + (forceUpdate ? " --force" : "") + "\n");
+        return PackageScript.of(PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh"
+                + (forceUpdate ? " --force" : "") + "\n");
     }
 
     @Override
@@ -75,7 +75,9 @@ public final class SusePackages implements EngineInstaller {
     /** Returns versions in the engine's notation: package {@code 28.5.1_ce-2.1} contains engine {@code 28.5.1-ce}. */
     @Override
     public List<String> parseVersions(String listing) {
-        return packageVersions(listing).stream().map(SusePackages::toEngineVersion).toList();
+        return packageVersions(listing).stream()
+                .map(SusePackages::toEngineVersion)
+                .toList();
     }
 
     @Override
@@ -86,7 +88,8 @@ public final class SusePackages implements EngineInstaller {
     @Override
     public Command install(Optional<String> version, String listing) {
         String versionSuffix = version.flatMap(engineVersion -> packageVersions(listing).stream()
-                        .filter(packageVersion -> toEngineVersion(packageVersion).equals(engineVersion))
+                        .filter(packageVersion ->
+                                toEngineVersion(packageVersion).equals(engineVersion))
                         .findFirst())
                 .map(packageVersion -> "=" + packageVersion)
                 .orElse("");
@@ -128,6 +131,7 @@ public final class SusePackages implements EngineInstaller {
 
     @Override
     public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh && zypp update\n"));
+        return Optional.of(PackageScript.of(
+                PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh && zypp update\n"));
     }
 }

@@ -22,7 +22,8 @@ class ArchPackagesTest {
     @Test
     void parses_the_single_available_version() {
         assertThat(packages.parseVersions(PACKAGE_INFO)).containsExactly("29.1.2-1");
-        assertThat(packages.parseVersions("error: package 'docker' was not found\n")).isEmpty();
+        assertThat(packages.parseVersions("error: package 'docker' was not found\n"))
+                .isEmpty();
         assertThat(packages.matches("29.1", "29.1.2-1")).isTrue();
         assertThat(packages.matches("28", "29.1.2-1")).isFalse();
     }

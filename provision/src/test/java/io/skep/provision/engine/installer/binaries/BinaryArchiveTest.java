@@ -12,10 +12,12 @@ class BinaryArchiveTest {
     private static final String SHA256 = "0123456789abcdef".repeat(4);
     private static final String DIRECTORY = "/usr/local/libexec/skep-docker/0123456789abcdef";
     private static final String PREVIOUS_DIRECTORY = "/usr/local/libexec/skep-docker/fedcba9876543210";
-    private static final String LISTING = DIRECTORY + " 28.5.2\n" + DIRECTORY + " 28.5.2\n" + PREVIOUS_DIRECTORY + " 27.5.1\n";
+    private static final String LISTING =
+            DIRECTORY + " 28.5.2\n" + DIRECTORY + " 28.5.2\n" + PREVIOUS_DIRECTORY + " 27.5.1\n";
     private static final BinaryArchive FROM_URL =
             new BinaryArchive(new InstallerFile("https://mirror.example.org/docker-28.5.2.tgz", true, SHA256));
-    private static final BinaryArchive FROM_FILE = new BinaryArchive(new InstallerFile("docker-28.5.2.tgz", false, SHA256));
+    private static final BinaryArchive FROM_FILE =
+            new BinaryArchive(new InstallerFile("docker-28.5.2.tgz", false, SHA256));
 
     @Test
     void supports_any_system_with_systemd() {
@@ -48,7 +50,8 @@ class BinaryArchiveTest {
         assertThat(FROM_URL.parseVersions(LISTING)).containsExactly("28.5.2");
         assertThat(FROM_URL.rollbackVersions(LISTING)).containsExactly("28.5.2", "27.5.1");
         assertThat(FROM_URL.install(Optional.empty(), LISTING).line()).contains("ln -sfn " + DIRECTORY + " ");
-        assertThat(FROM_URL.install(Optional.of("27.5.1"), LISTING).line()).contains("ln -sfn " + PREVIOUS_DIRECTORY + " ");
+        assertThat(FROM_URL.install(Optional.of("27.5.1"), LISTING).line())
+                .contains("ln -sfn " + PREVIOUS_DIRECTORY + " ");
     }
 
     @Test

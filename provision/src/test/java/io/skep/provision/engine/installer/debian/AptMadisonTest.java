@@ -29,6 +29,7 @@ class AptMadisonTest {
     @Test
     void returns_no_versions_if_no_package_is_listed() {
         assertThat(AptMadison.parseVersions("")).isEmpty();
-        assertThat(AptMadison.parseVersions("N: Unable to locate package docker.io\n")).isEmpty();
+        assertThat(AptMadison.parseVersions("N: Unable to locate package docker.io\n"))
+                .isEmpty();
     }
 }

@@ -51,7 +51,9 @@ class AptScriptTest {
                 "apt-get", "[ -e configured ] && exit 0; echo 'E: dpkg was interrupted, you must run dpkg'; exit 100");
 
         assertThat(run("apt install docker.io\n").exit()).isZero();
-        assertThat(directory.resolve("ran")).content().isEqualTo("dpkg --force-confdef --force-confold --configure -a\n");
+        assertThat(directory.resolve("ran"))
+                .content()
+                .isEqualTo("dpkg --force-confdef --force-confold --configure -a\n");
     }
 
     @Test

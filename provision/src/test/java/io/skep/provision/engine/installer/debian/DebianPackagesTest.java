@@ -30,7 +30,8 @@ class DebianPackagesTest {
         "raspbian, systemd, apt-get, false",
         "debian, systemd, '', false",
     })
-    void supports_debian_and_ubuntu_with_a_known_init_system(String system, String init, String tool, boolean expected) {
+    void supports_debian_and_ubuntu_with_a_known_init_system(
+            String system, String init, String tool, boolean expected) {
         assertThat(packages.matches(facts(system, init, tool, false))).isEqualTo(expected);
     }
 

@@ -117,8 +117,9 @@ class OfflinePackagesTest {
         String shortHash = sha256.substring(0, 16);
         Path archives = Files.createDirectory(directory.resolve("archives"));
         Files.move(directory.resolve("packed.tar"), archives.resolve("packages-" + shortHash + ".tar"));
-        String prepareScript = inTempDirectory(new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 1", false, sha256))
-                .prepare(facts("debian", "apt-get"), true));
+        String prepareScript =
+                inTempDirectory(new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 1", false, sha256))
+                        .prepare(facts("debian", "apt-get"), true));
 
         assertThat(shell.run(prepareScript).exit()).isEqualTo(1);
         Files.delete(directory.resolve("cat"));

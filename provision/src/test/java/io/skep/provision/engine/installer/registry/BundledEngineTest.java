@@ -111,7 +111,8 @@ class BundledEngineTest {
         engine.withBinary("27.5.1").restart();
         engine.host.stub("readlink", 1, "").stub(PresentImages.COMMAND, 0, "");
 
-        assertThat(Values.textOf(Values.entriesOf(refresh(SPEC, Optional.empty()).values(), "bundle"), "sha256"))
+        assertThat(Values.textOf(
+                        Values.entriesOf(refresh(SPEC, Optional.empty()).values(), "bundle"), "sha256"))
                 .hasValue("another");
     }
 
@@ -122,9 +123,11 @@ class BundledEngineTest {
         Files.write(directory.resolve("site.skepbundle"), bytes);
 
         assertThat(firstProblem(Optional.empty()))
-                .startsWith("engine.real (main.hcl:7:3): " + directory.resolve("site.skepbundle") + " is corrupt: part docker-28.5.2.tgz ");
+                .startsWith("engine.real (main.hcl:7:3): " + directory.resolve("site.skepbundle")
+                        + " is corrupt: part docker-28.5.2.tgz ");
         Entries expanded = SPEC.overlaidWith(pinSpec(Optional.empty()).overrides());
-        assertThatThrownBy(() -> new InstallEngine(ENGINE, expanded).run(context)).hasMessageContaining("is corrupt");
+        assertThatThrownBy(() -> new InstallEngine(ENGINE, expanded).run(context))
+                .hasMessageContaining("is corrupt");
         assertThat(engine.host.changes()).noneMatch(line -> line.contains(".tgz 0600") || line.contains("tar -x"));
     }
 
@@ -137,10 +140,12 @@ class BundledEngineTest {
         buildBundle(new Engine.Archive(directory.resolve("docker.tgz")));
         engine.host.stub("os-release", 0, "system=debian\ninit=systemd\narchitecture=aarch64\n");
         context = new FakeHostContext(directory).withHost("real", engine.host);
-        assertThat(firstProblem(Optional.empty())).endsWith(" was built for amd64, but the host's architecture is aarch64.");
+        assertThat(firstProblem(Optional.empty()))
+                .endsWith(" was built for amd64, but the host's architecture is aarch64.");
         engine.host.stub("os-release", 0, "system=debian\ninit=systemd\narchitecture=riscv64\n");
         HostFacts.invalidate(engine.host);
-        assertThat(firstProblem(Optional.empty())).endsWith(" was built for amd64, but the host's architecture is riscv64.");
+        assertThat(firstProblem(Optional.empty()))
+                .endsWith(" was built for amd64, but the host's architecture is riscv64.");
 
         Files.delete(directory.resolve("site.skepbundle"));
         assertThat(firstProblem(Optional.empty())).endsWith(directory.resolve("site.skepbundle") + " does not exist.");

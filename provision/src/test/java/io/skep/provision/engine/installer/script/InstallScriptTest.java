@@ -42,13 +42,15 @@ class InstallScriptTest {
         InstallScript script = new InstallScript(FROM_FILE, "");
         Files.writeString(directory.resolve("install-abababababababab.sh"), "[ -e mended ]");
 
-        assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), ""))).exit())
+        assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), "")))
+                        .exit())
                 .isEqualTo(1);
         assertThat(shell.run(inTempDirectory(script.checkOrigin())).exit()).isZero();
         assertThat(shell.run(inTempDirectory(script.checkUpToDate())).exit()).isNotZero();
 
         Files.createFile(directory.resolve("mended"));
-        assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), ""))).exit())
+        assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), "")))
+                        .exit())
                 .isZero();
         assertThat(shell.run(inTempDirectory(script.checkUpToDate())).exit()).isZero();
     }

@@ -55,7 +55,8 @@ class SusePackagesTest {
         shell.stub("zypper", "echo \"$*\" >> ran; case $* in *' install '*) exit 104;; esac");
         shell.stub("rpm", "exit 0");
 
-        assertThat(shell.run(packages.install(Optional.empty(), SEARCH_OUTPUT)).exit()).isEqualTo(104);
+        assertThat(shell.run(packages.install(Optional.empty(), SEARCH_OUTPUT)).exit())
+                .isEqualTo(104);
 
         assertThat(directory.resolve("ran")).content().endsWith("addlock docker containerd runc\n");
     }

@@ -1,0 +1,188 @@
+package io.skep.cli;
+
+import io.skep.cli.components.Components;
+import io.skep.cli.connection.HostConnections;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.apply.Pace;
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.fake.FakeFleet;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.fake.FakeType;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value.Entries;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Runs skep commands in process, in one directory, against an in-memory fleet. The only resource block type is {@code
+ * thing}. In captured output, the directory's path is replaced with {@code HERE}.
+ */
+final class FakeFleetCli {
+
+    /** The exit code and captured output of a command. */
+    record Result(int exit, String out, String err) {}
+
+    final FakeFleet fleet = new FakeFleet();
+    private final Path directory;
+    private final Map<String, String> environment = new TreeMap<>();
+    private final Pace pace = new FakePace();
+    private Optional<Error> injectedError = Optional.empty();
+
+    FakeFleetCli(Path directory) {
+        this.directory = directory;
+    }
+
+    FakeFleetCli write(String name, String text) {
+        try {
+            Files.writeString(directory.resolve(name), text);
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    void setEnvironment(String name, String value) {
+        environment.put(name, value);
+    }
+
+    /** Runs a command with empty standard input. */
+    Result run(String... args) {
+        return runWithInput("", args);
+    }
+
+    /** Runs a command with the given standard input. */
+    Result runWithInput(String input, String... args) {
+        return runWithInput(input.getBytes(StandardCharsets.UTF_8), args);
+    }
+
+    Result runWithInput(byte[] input, String... args) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandContext context = new CommandContext(
+                new ByteArrayInputStream(input),
+                new PrintWriter(out),
+                new PrintWriter(err),
+                environment,
+                _ -> Terminal.NONE,
+                pace,
+                this::components);
+        List<String> commandLine = new java.util.ArrayList<>(List.of("-chdir=" + directory));
+        commandLine.addAll(List.of(args));
+        int exit = Main.run(commandLine, context);
+        return new Result(exit, maskDirectory(out), maskDirectory(err));
+    }
+
+    private String maskDirectory(StringWriter text) {
+        return text.toString().replace(directory.toString(), "HERE");
+    }
+
+    /** Acquires the state lock, as another run would. */
+    StateLock lock() throws InterruptedException {
+        return new LocalStateStore(directory.resolve(".skep"), components().types(), pace).lock("apply", Duration.ZERO);
+    }
+
+    /** Makes every later command throw the given error. */
+    void injectError(Error error) {
+        injectedError = Optional.of(error);
+    }
+
+    private Components components() {
+        injectedError.ifPresent(error -> {
+            throw error;
+        });
+        return new Components(
+                List.of(new FakeType("thing")),
+                List.of(new ThingBlock()),
+                List.of(new NoSquaresRule()),
+                (_, _) -> new FleetConnections());
+    }
+
+    private final class FleetConnections implements HostConnections {
+        @Override
+        public Looking look(Address host, Entries outputs) {
+            return fleet.look(host, outputs);
+        }
+
+        @Override
+        public Connection connect(Address host, Entries outputs) {
+            return fleet.connect(host, outputs);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private record ThingBlock() implements BlockType {
+        @Override
+        public String name() {
+            return "thing";
+        }
+
+        @Override
+        public boolean hasLabel() {
+            return true;
+        }
+
+        @Override
+        public Schema schema() {
+            return new FakeType("thing").schema();
+        }
+
+        @Override
+        public List<String> outputs() {
+            return List.of("id");
+        }
+
+        @Override
+        public List<Resource> resources(EvaluatedBlock block) {
+            return List.of(new Resource(
+                    block.address(),
+                    block.body(),
+                    block.dependencies(),
+                    block.range().toString()));
+        }
+    }
+
+    /** A rule that rejects any resource named {@code square}. */
+    private record NoSquaresRule() implements OrderRule {
+        @Override
+        public String name() {
+            return "NoSquares";
+        }
+
+        @Override
+        public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
+            return planContext.desiredAddresses("thing").stream()
+                    .filter(address -> address.name().equals("square"))
+                    .map(address -> Diagnostic.error("An invariant would be violated", address + " is a square."))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.acceptance.LocalCommand.Result;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Runs commands on a host that has its own kernel, bypassing skep. It uses OpenSSH with the configuration file that
+ * each apply writes. {@code docker exec} would not work, because the lab host's container holds only the kernel and not
+ * the system that runs on it.
+ */
+record OwnKernelHost(Example example, String name) {
+
+    /** Runs a shell command line as root, expects success, and returns the non-blank output lines. */
+    List<String> exec(String line) throws InterruptedException {
+        Result result = tryExec(line);
+        assertThat(result.exitCode())
+                .as("on %s, %s printed:%n%s", name, line, result.text())
+                .isZero();
+        return result.text().lines().filter(each -> !each.isBlank()).toList();
+    }
+
+    /** Runs a shell command line and returns its result, regardless of the exit code. */
+    Result tryExec(String line) throws InterruptedException {
+        return new LocalCommand(
+                        example.directory(),
+                        "timeout",
+                        "180",
+                        "ssh",
+                        "-F",
+                        example.directory()
+                                .resolve(Path.of(".skep", "ssh_config"))
+                                .toString(),
+                        "-o",
+                        "LogLevel=ERROR",
+                        name,
+                        line)
+                .run();
+    }
+
+    /** Returns the address at which this machine and the other hosts reach the host. */
+    String address() throws InterruptedException {
+        return example.lab().address(name);
+    }
+}

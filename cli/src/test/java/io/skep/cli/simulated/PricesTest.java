@@ -1,0 +1,166 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code -prices=FILE}, which shows the cost of the hosts before and after a plan. */
+class PricesTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            host "small" {
+              count = 2
+              driver "simulated" {}
+            }
+            host "large" {
+              driver "simulated" { image = "debian-13" }
+            }
+            """;
+
+    private static final String PRICES = """
+            currency: EUR
+            price:
+              simulated:
+                - { image: debian-13, hour: 0.1 }
+                - { month: 4.005 }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+
+    @BeforeEach
+    void setUp() throws IOException {
+        FakePace pace = new FakePace();
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, pace);
+        write("main.hcl", TOPOLOGY);
+        write("prices.yaml", PRICES);
+    }
+
+    @AfterEach
+    void close_the_simulation() {
+        world.close();
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(directory.resolve(name), text);
+    }
+
+    private String runSuccessfully(String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out();
+    }
+
+    @Test
+    void a_price_for_a_default_value_matches_a_host_that_omits_the_setting() throws IOException {
+        write("prices.yaml", "currency: EUR\nprice: {simulated: [{image: debian-12, month: 7}, {month: 100}]}");
+
+        assertThat(runSuccessfully("plan", "-prices=prices.yaml"))
+                .containsPattern("simulated debian-12 +0 +2 +0.00 +14.00");
+    }
+
+    @Test
+    void a_plan_ends_with_the_host_cost_by_kind_and_in_total() {
+        assertThat(runSuccessfully("plan", "-prices=prices.yaml")).contains("""
+
+                Monthly host cost in EUR, based on prices.yaml:
+
+                  HOSTS                BEFORE  AFTER  COST BEFORE  COST AFTER
+                  simulated debian-13  0       1      0.00         73.00
+                  simulated            0       2      0.00         8.01
+                  total                0       3      0.00         81.01
+                """);
+        assertThat(runSuccessfully("plan")).doesNotContain("EUR");
+    }
+
+    @Test
+    void counts_unchanged_destroyed_and_untargeted_hosts() throws IOException {
+        runSuccessfully("apply", "-auto-approve");
+        write("main.hcl", TOPOLOGY.replace("count = 2", "count = 1"));
+
+        assertThat(runSuccessfully("plan", "-prices=prices.yaml"))
+                .contains("  simulated debian-13  1       1      73.00        73.00\n")
+                .contains("  simulated            2       1      8.01         4.01\n");
+        assertThat(runSuccessfully("plan", "-prices=prices.yaml", "-target=host.large"))
+                .contains("  total                3       3      81.01        81.01\n");
+        assertThat(runSuccessfully("plan", "-prices=prices.yaml", "-destroy"))
+                .contains("  total                3       0      81.01        0.00\n");
+    }
+
+    @Test
+    void an_applied_saved_plan_still_counts_untargeted_hosts() {
+        runSuccessfully("apply", "-auto-approve");
+        runSuccessfully("plan", "-out=saved", "-target=host.large", "-replace=host.large");
+        runSuccessfully("apply", "saved");
+
+        assertThat(runSuccessfully("show", "-prices=prices.yaml", "saved"))
+                .contains("  total                3       3      81.01        81.01\n");
+    }
+
+    @Test
+    void hosts_without_a_price_are_listed() throws IOException {
+        write("prices.yaml", "currency: USD\nprice: { simulated: { image: debian-13, month: 5 } }\n");
+
+        assertThat(runSuccessfully("plan", "-prices=prices.yaml"))
+                .contains(
+                        "Not included because no price is listed: host.small[0] (simulated), host.small[1] (simulated).");
+    }
+
+    @Test
+    void json_output_has_exact_amounts_for_a_plan_and_a_saved_plan() {
+        String costs = """
+                {"currency":"EUR","month":{"before":0,"after":81.01},"kinds":[\
+                {"driver":"simulated","settings":{"image":"debian-13"},"hosts":{"before":0,"after":1},\
+                "month":{"before":0,"after":73}},\
+                {"driver":"simulated","settings":{},"hosts":{"before":0,"after":2},\
+                "month":{"before":0,"after":8.01}}],"unpriced":[]}""";
+
+        assertThat(runSuccessfully("plan", "-json", "-out=saved", "-prices=prices.yaml"))
+                .contains("\"type\":\"costs\",\"costs\":" + costs);
+        assertThat(runSuccessfully("show", "-json", "-prices=prices.yaml", "saved"))
+                .contains("\"costs\":" + costs);
+        assertThat(runSuccessfully("show", "-prices=prices.yaml", "saved"))
+                .contains("total                0       3      0.00");
+    }
+
+    @Test
+    void reports_every_error_in_the_price_file_with_its_location_before_applying() throws IOException {
+        Files.createDirectory(directory.resolve("office"));
+        write("office/prices.hcl", """
+                price "simulatd" { month = 1 }
+                price "simulated" {
+                  imag  = "debian-13"
+                  month = "much"
+                }
+                price "simulated" {
+                  hour  = 1
+                  month = 2
+                }
+                """);
+
+        Left result = skep.type("apply", "-auto-approve", "-prices=office/prices.hcl");
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out()).doesNotContain("Create host");
+        assertThat(result.err())
+                .contains("office/prices.hcl:1:1: Missing attribute")
+                .contains("office/prices.hcl:1:7: Unknown driver", "Did you mean \"simulated\"?")
+                .contains("office/prices.hcl:3:3: Unknown attribute", "Did you mean \"image\"?")
+                .contains("office/prices.hcl:4:11: Wrong type of value")
+                .contains("office/prices.hcl:6:1: Invalid price");
+    }
+}

@@ -1,0 +1,116 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests secrets whose value comes from an external program. skep never writes the value to a file, and runs the program
+ * again for every apply.
+ */
+class ProgramSecretsTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            host "m" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            secret "db" { value = program("cat", "password.txt") }
+            service "web" {
+              image    = "nginx:1"
+              replicas = 3
+              secret { source = secret.db }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+
+    @BeforeEach
+    void setUp() throws IOException {
+        skep = new SimulatedSkep(directory, new FakePace());
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writePassword("hunter-one");
+        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+    }
+
+    private void writePassword(String content) throws IOException {
+        Files.writeString(directory.resolve("password.txt"), content + "\n");
+    }
+
+    @Test
+    void rotates_a_changed_secret_without_writing_it_to_any_file() throws IOException {
+        assertThat(skep.type("plan").out()).contains("No changes.");
+        writePassword("hunter-two");
+
+        Left plan = skep.type("plan", "-out=next.plan");
+        assertThat(plan.out())
+                .contains("secret.db must be replaced", "service.web will be updated in place")
+                .doesNotContain("hunter");
+        Left rotation = skep.type("apply", "next.plan");
+
+        assertThat(rotation.err()).isEmpty();
+        assertThat(rotation.out())
+                .containsSubsequence("Create secret db: done", "Wait for service web to converge: done")
+                .contains("Remove secret db (deposed): done")
+                .doesNotContain("hunter");
+        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(filesContaining("hunter")).containsExactly("password.txt");
+    }
+
+    @Test
+    void refuses_a_saved_plan_if_the_secret_changed_since_planning() throws IOException {
+        writePassword("hunter-two");
+        assertThat(skep.type("plan", "-out=next.plan").err()).isEmpty();
+        writePassword("hunter-three");
+
+        Left refused = skep.type("apply", "next.plan");
+
+        assertThat(refused.exit()).isEqualTo(5);
+        assertThat(refused.err()).contains("secret.db").doesNotContain("hunter");
+        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.type("plan").out()).contains("No changes.");
+    }
+
+    @Test
+    void reports_a_failed_program_with_its_location_and_error_output() throws IOException {
+        Files.delete(directory.resolve("password.txt"));
+
+        Left plan = skep.type("plan");
+
+        assertThat(plan.exit()).isEqualTo(1);
+        assertThat(plan.err()).contains("Program failed", "main.hcl", "\"cat\" exited with status 1", "password.txt");
+    }
+
+    private List<String> filesContaining(String text) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> read(file).contains(text))
+                    .map(file -> directory.relativize(file).toString())
+                    .filter(name -> !name.contains("simulated"))
+                    .toList();
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.skep.cli.simulated;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A compact description of a small topology: hosts with their roles, services with their replica counts, and settings.
+ * It can be rendered in a short form, such as {@code alpha=manager +web=3 :version=28.5}, or as HCL.
+ */
+public record TopologyShape(
+        SortedMap<String, String> hosts, SortedMap<String, String> services, SortedMap<String, String> settings) {
+
+    public static final String TOPOLOGY = "shop";
+
+    private static final List<String> NAMES = List.of("alpha", "bravo", "charlie", "delta", "echo", "foxtrot");
+    private static final List<String> VERSIONS = List.of("27.5", "28.5", "29.0");
+
+    static TopologyShape random(SplittableRandom random) {
+        TopologyShape shape = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        shape.settings.put("version", "27.5");
+        int managers = random.nextInt(10) < 3 ? 3 : random.nextInt(10) < 8 ? 1 : 0;
+        for (int index = 0; index < managers; index++) {
+            shape.hosts.put(NAMES.get(index), "manager");
+        }
+        for (int index = managers; index < managers + 1 + random.nextInt(2); index++) {
+            shape.hosts.put(NAMES.get(index), managers > 0 ? "worker" : random.nextBoolean() ? "engine" : "bare");
+        }
+        if (random.nextBoolean()) {
+            shape.services.put("web", Integer.toString(1 + random.nextInt(3)));
+        }
+        return shape;
+    }
+
+    /** Returns this shape with a random change that a user might make next. */
+    TopologyShape mutate(SplittableRandom random) {
+        TopologyShape next = new TopologyShape(new TreeMap<>(hosts), new TreeMap<>(services), new TreeMap<>(settings));
+        String name = NAMES.get(random.nextInt(NAMES.size()));
+        String service = random.nextBoolean() ? "web" : "every";
+        switch (random.nextInt(8)) {
+            case 0 -> next.hosts.merge(name, managerCount() > 0 ? "worker" : "bare", (old, added) -> old);
+            case 1 -> next.hosts.remove(name);
+            case 2 -> next.hosts.computeIfPresent(name, (_, role) -> role.equals("worker") ? "manager" : role);
+            case 3 -> next.hosts.computeIfPresent(name, (_, role) -> role.equals("manager") ? "worker" : role);
+            case 4 -> next.settings.put("version", VERSIONS.get(random.nextInt(VERSIONS.size())));
+            case 5 -> next.settings.put("size", random.nextBoolean() ? "small" : "large");
+            case 6 ->
+                next.services.put(
+                        service, service.equals("every") ? "global" : Integer.toString(1 + random.nextInt(4)));
+            default -> next.services.remove(service);
+        }
+        next.avoidTwoManagers();
+        return next.managerCount() == 0 && managerCount() > 0 ? this : next;
+    }
+
+    /** Avoids having exactly two managers, because their engines cannot be changed without losing quorum. */
+    private void avoidTwoManagers() {
+        if (managerCount() == 2) {
+            boolean promote = hosts.containsValue("worker");
+            String hostName = hosts.entrySet().stream()
+                    .filter(each -> each.getValue().equals(promote ? "worker" : "manager"))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .orElseThrow();
+            hosts.put(hostName, promote ? "manager" : "worker");
+        }
+    }
+
+    /** Returns a copy with the given setting added or replaced. */
+    TopologyShape with(String name, String value) {
+        TreeMap<String, String> newSettings = new TreeMap<>(settings);
+        newSettings.put(name, value);
+        return new TopologyShape(hosts, services, newSettings);
+    }
+
+    /** Returns the number of managers. */
+    long managerCount() {
+        return hosts.values().stream().filter("manager"::equals).count();
+    }
+
+    @Override
+    public String toString() {
+        return formatEntries(hosts, "") + formatEntries(services, "+") + formatEntries(settings, ":");
+    }
+
+    private static String formatEntries(Map<String, String> map, String prefix) {
+        return map.entrySet().stream()
+                .map(each -> prefix + each.getKey() + "=" + each.getValue() + " ")
+                .collect(Collectors.joining());
+    }
+
+    /** Parses the format of {@link #toString}. */
+    public static TopologyShape parse(String text) {
+        TopologyShape shape = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        for (String entry : text.isBlank() ? new String[0] : text.strip().split(" +")) {
+            String[] keyAndValue = entry.split("=", 2);
+            switch (entry.charAt(0)) {
+                case '+' -> shape.services.put(keyAndValue[0].substring(1), keyAndValue[1]);
+                case ':' -> shape.settings.put(keyAndValue[0].substring(1), keyAndValue[1]);
+                default -> shape.hosts.put(keyAndValue[0], keyAndValue[1]);
+            }
+        }
+        return shape;
+    }
+
+    public String toHcl() {
+        StringBuilder text = new StringBuilder("skep { name = \"" + TOPOLOGY + "\" }\n");
+        String authority = settings.getOrDefault("tls", "");
+        text.append("engine \"all\" {\n  version = \"%s\"\n  labels = { size = \"%s\" }\n%s}\n"
+                .formatted(
+                        settings.getOrDefault("version", "28.5"),
+                        settings.getOrDefault("size", "none"),
+                        authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n"));
+        if (!authority.isEmpty()) {
+            text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n}\n".formatted(authority));
+        }
+        hosts.forEach((name, role) -> {
+            text.append("host \"%s\" {\n  driver \"simulated\" {%s}\n"
+                    .formatted(name, renderSetting("image", "image-" + role)));
+            if (!role.equals("bare")) {
+                text.append("  engine { profile = engine.all }\n");
+            }
+            if (role.equals("manager") || role.equals("worker")) {
+                text.append("  swarm { role = \"%s\" %s}\n"
+                        .formatted(role, renderSetting("data_path_addr", "data_path-" + role)));
+            }
+            text.append("}\n");
+        });
+        if (managerCount() > 0) {
+            text.append("swarm {\n");
+            for (String key : List.of("autolock", "task_history_limit")) {
+                if (settings.containsKey(key)) {
+                    text.append("  %s = %s\n".formatted(key, settings.get(key)));
+                }
+            }
+            if (settings.containsKey("batch")) {
+                text.append("  upgrade { batch = %s }\n".formatted(settings.get("batch")));
+            }
+            text.append("}\nnetwork \"front\" {\n  driver = \"overlay\"\n");
+            for (String key : List.of("mtu", "subnet")) {
+                if (settings.containsKey(key)) {
+                    text.append("  %s = \"%s\"\n".formatted(key, settings.get(key)));
+                }
+            }
+            text.append("}\n");
+            if (settings.containsKey("page")) {
+                text.append("config \"page\" { value = \"%s\" }\n".formatted(settings.get("page")));
+            }
+            services.forEach((name, size) -> text.append(renderService(name, size)));
+        }
+        return text.toString();
+    }
+
+    private String renderSetting(String attribute, String key) {
+        return settings.containsKey(key) ? " %s = \"%s\" ".formatted(attribute, settings.get(key)) : "";
+    }
+
+    private String renderService(String name, String size) {
+        List<String> lines = new ArrayList<>(List.of("image = \"img:1\"", "networks = [network.front]"));
+        lines.add(size.equals("global") ? "mode = \"global\"" : "replicas = " + size);
+        if (settings.containsKey("order") && !size.equals("global")) {
+            lines.add("update { order = \"%s\" }".formatted(settings.get("order")));
+        }
+        if (settings.containsKey("restart")) {
+            lines.add("restart { condition = \"%s\" }".formatted(settings.get("restart")));
+        }
+        if (settings.containsKey("page")) {
+            lines.add("config { source = config.page }");
+        }
+        return "service \"%s\" {\n  %s\n}\n".formatted(name, String.join("\n  ", lines));
+    }
+}

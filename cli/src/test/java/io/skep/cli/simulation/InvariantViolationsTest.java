@@ -1,0 +1,234 @@
+package io.skep.cli.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.DisruptionMonitor;
+import io.skep.cli.simulated.Operation;
+import io.skep.cli.simulated.TopologyShape;
+import io.skep.cli.simulated.invariants.AccurateHealthReports;
+import io.skep.cli.simulated.invariants.Invariant;
+import io.skep.cli.simulation.SimulationHarness.RunResult;
+import io.skep.drivers.HostTag;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.EngineJson;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Checks that the invariants of the random runs can fail. Each test violates an invariant on purpose and expects the
+ * violation to be detected.
+ */
+class InvariantViolationsTest {
+
+    private static final Operation APPLY = Operation.apply(
+            TopologyShape.parse("alpha=manager bravo=manager charlie=manager delta=worker :version=28.5"));
+
+    private final SimulationHarness harness = new SimulationHarness("broken");
+    private final List<Invariant> invariants = Invariant.all();
+    private RunResult successfulRun;
+
+    @BeforeEach
+    void create_a_swarm_that_satisfies_every_invariant() throws InterruptedException {
+        successfulRun = harness.perform(APPLY).requiringConvergence();
+        assertThat(violatedInvariants(successfulRun)).isEmpty();
+    }
+
+    @AfterEach
+    void close() {
+        harness.close();
+    }
+
+    private List<String> violatedInvariants(RunResult result) throws InterruptedException {
+        List<String> names = new ArrayList<>();
+        for (Invariant invariant : invariants) {
+            invariant.findViolation(harness, result).ifPresent(_ -> names.add(invariant.name()));
+        }
+        return names;
+    }
+
+    private RunResult runResult(
+            Optional<State> priorState, Optional<Plan> plan, List<String> startedSteps, Duration duration) {
+        return new RunResult(
+                APPLY,
+                successfulRun.shape(),
+                priorState,
+                plan,
+                List.of(),
+                successfulRun.applyResult(),
+                Optional.empty(),
+                startedSteps,
+                duration,
+                false);
+    }
+
+    @Test
+    void detects_an_apply_that_fails_after_a_drain_without_any_fault() throws InterruptedException {
+        RunResult failed = new RunResult(
+                APPLY,
+                successfulRun.shape(),
+                successfulRun.priorState(),
+                successfulRun.plan(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("node.delta/2-MakeWay"),
+                Duration.ZERO,
+                false);
+        assertThat(violatedInvariants(failed)).contains("RefusedEarly");
+    }
+
+    @Test
+    void detects_a_serial_that_decreased() throws InterruptedException {
+        State current = harness.store().load().orElseThrow();
+        State later = new State(
+                current.lineage(), current.serial() + 1, current.topology(), current.resources(), current.outputs());
+
+        assertThat(violatedInvariants(runResult(Optional.of(later), successfulRun.plan(), List.of(), Duration.ZERO)))
+                .containsExactly("StateIntact", "SingleWriter");
+    }
+
+    @Test
+    void detects_an_owned_machine_that_is_not_in_the_state() throws Exception {
+        HostTag untracked = new HostTag(SimulationHarness.OWNER, Address.of("host", "lost"), "lost");
+        harness.world().machines().create(untracked, "debian-12", "", Duration.ZERO, "");
+
+        assertThat(violatedInvariants(successfulRun)).contains("NothingLeaks");
+    }
+
+    @Test
+    void detects_a_deleted_foreign_machine() throws InterruptedException {
+        harness.world().vanish(SimulationHarness.FOREIGN_HOST);
+
+        assertThat(violatedInvariants(successfulRun)).containsExactly("ForeignUntouched");
+    }
+
+    @Test
+    void detects_a_lost_quorum_and_a_failure_to_converge() throws InterruptedException {
+        harness.world().vanish("alpha");
+        harness.world().vanish("bravo");
+
+        assertThat(violatedInvariants(harness.perform(APPLY).requiringConvergence()))
+                .contains("QuorumHeld", "GoalReached");
+    }
+
+    @Test
+    void detects_a_next_plan_that_is_not_empty() throws InterruptedException {
+        harness.world().vanish("delta");
+
+        assertThat(violatedInvariants(successfulRun)).contains("NothingMoreToDo");
+    }
+
+    @Test
+    void detects_an_unlock_key_in_a_message() throws InterruptedException {
+        harness.messages().add("unlock it with SWMKEY-1-abc");
+
+        assertThat(violatedInvariants(successfulRun)).containsExactly("NoSecretsExposed");
+    }
+
+    @Test
+    void detects_an_unplanned_step() throws InterruptedException {
+        assertThat(violatedInvariants(runResult(
+                        successfulRun.priorState(),
+                        successfulRun.plan(),
+                        List.of("host.other/1-RemoveHost"),
+                        Duration.ZERO)))
+                .containsExactly("OnlyPlannedSteps");
+    }
+
+    @Test
+    void detects_a_second_apply_that_gets_past_the_lock() throws InterruptedException {
+        String largerShape = APPLY.argument() + " echo=worker";
+        harness.perform(new Operation("save", largerShape, 0, ""));
+        harness.store().breakLocks();
+
+        assertThat(violatedInvariants(harness.perform(Operation.apply(TopologyShape.parse(largerShape)))))
+                .contains("SingleWriter");
+        assertThat(harness.violations().getFirst()).contains("a second apply started");
+    }
+
+    @Test
+    void detects_the_deletion_of_a_configured_resource() throws InterruptedException {
+        Plan plan = successfulRun.plan().orElseThrow();
+        Change removal = new Change.Delete(plan.desired().firstKey(), Entries.NONE, "");
+        Plan destructivePlan = new Plan(
+                plan.topology(),
+                "",
+                plan.lineage(),
+                plan.serial(),
+                plan.desired(),
+                List.of(),
+                List.of(removal),
+                List.of(),
+                new TreeMap<>(),
+                plan.outputs(),
+                plan.sources(),
+                plan.variables(),
+                List.of());
+
+        assertThat(violatedInvariants(
+                        runResult(successfulRun.priorState(), Optional.of(destructivePlan), List.of(), Duration.ZERO)))
+                .containsExactly("NoUnintendedDestroy");
+    }
+
+    @Test
+    void detects_a_node_without_an_engine() throws InterruptedException {
+        harness.world()
+                .swarms()
+                .forEach(swarm -> swarm.makeByHand("nodes", EngineJson.object().put("Role", "worker")));
+
+        assertThat(violatedInvariants(successfulRun)).contains("NodesUnique");
+    }
+
+    @Test
+    void detects_more_nodes_out_of_service_than_the_batch_allows() throws InterruptedException {
+        TopologyShape shape = TopologyShape.parse(APPLY.argument() + " echo=worker foxtrot=worker");
+        harness.perform(Operation.apply(shape));
+        DisruptionMonitor watch = new DisruptionMonitor(harness.world());
+        watch.startProcess(Optional.of(shape));
+
+        harness.perform(new Operation("drain", "echo", 0, ""));
+        assertThat(watch.check()).isEmpty();
+        harness.perform(new Operation("drain", "foxtrot", 0, ""));
+
+        assertThat(watch.check()).get().asString().contains("[echo, foxtrot] with batch = 1");
+    }
+
+    /** The reports come from a healthy twin of the cluster, as if status and doctor were blind to the fault. */
+    @ParameterizedTest
+    @ValueSource(strings = {"vanish", "crash", "flush"})
+    void detects_a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
+        try (SimulationHarness healthy = new SimulationHarness("healthy-twin")) {
+            healthy.perform(APPLY);
+            assertThat(AccurateHealthReports.findUnreportedHost(harness.world(), healthy))
+                    .isEmpty();
+
+            RunResult disturbed = harness.perform(new Operation(fault, "delta", 0, ""));
+
+            assertThat(AccurateHealthReports.findUnreportedHost(harness.world(), healthy))
+                    .get()
+                    .asString()
+                    .startsWith("delta is broken; doctor reports []");
+            assertThat(new AccurateHealthReports().findViolation(harness, disturbed))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void detects_a_run_that_exceeds_the_time_limit() throws InterruptedException {
+        assertThat(violatedInvariants(
+                        runResult(successfulRun.priorState(), successfulRun.plan(), List.of(), Duration.ofDays(1))))
+                .containsExactly("EndsInTime");
+    }
+}

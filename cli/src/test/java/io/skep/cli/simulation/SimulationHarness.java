@@ -1,0 +1,517 @@
+package io.skep.cli.simulation;
+
+import io.skep.cli.components.Components;
+import io.skep.cli.simulated.CompetingProcess;
+import io.skep.cli.simulated.DisruptionMonitor;
+import io.skep.cli.simulated.MemoryStore;
+import io.skep.cli.simulated.Operation;
+import io.skep.cli.simulated.OperatorCommands;
+import io.skep.cli.simulated.ProcessLifetime;
+import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.simulated.TopologyShape;
+import io.skep.cli.simulated.TrialPreflight;
+import io.skep.cli.simulated.UnlockKeyOperator;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.apply.ApplyOperation;
+import io.skep.plans.core.apply.ApplyResult;
+import io.skep.plans.core.apply.Preflight;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.StoredJson;
+import io.skep.plans.core.model.CredentialStore;
+import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanOperation;
+import io.skep.plans.core.plan.PlanResult;
+import io.skep.plans.core.runtime.Event;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.StopSignal;
+import io.skep.plans.core.state.State;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakeSwarm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Runs a sequence of simulated skep processes that plan and apply against one simulated world and one state. Everything
+ * runs in one thread, on a fake clock that advances only when the code waits. The harness records invariant violations
+ * as they occur.
+ */
+public final class SimulationHarness implements AutoCloseable {
+
+    public static final String LINEAGE = "3f0c6f3e-0000-4000-8000-00000000ca75";
+    public static final Ownership OWNER = new Ownership(TopologyShape.TOPOLOGY, LINEAGE);
+    public static final String FOREIGN_HOST = "zulu";
+
+    private static final Components COMPONENTS = Components.real();
+    private static final ResourceTypes TYPES = COMPONENTS.types();
+    private static final StoredJson STORED_JSON = new StoredJson(new SecretDigest(LINEAGE), TYPES);
+    private static final Path DIRECTORY = Path.of("/simulated");
+    /** A directory on the real disk, because certificates are stored as files. */
+    private static final Path TEMP_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
+
+    private static final TopologyShape EMPTY_SHAPE = TopologyShape.parse("");
+
+    private static final int MAX_CACHED_TOPOLOGIES = 2_000;
+
+    /** Caches parsed topologies, because the simulations use the same ones repeatedly. */
+    private static final Map<TopologyShape, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
+
+    private final FakePace pace = new FakePace();
+    private final MemoryStore store = new MemoryStore(STORED_JSON);
+    private final Path dataDirectory;
+    private final SimulatedWorld world;
+    private final UnlockKeyOperator keeper;
+    private final DisruptionMonitor disruptions;
+    private final CompetingProcess rival = new CompetingProcess();
+    private final List<String> messages = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
+    private ProcessLifetime life = ProcessLifetime.unlimited();
+    private boolean running;
+    private boolean killed;
+    private Fate faults = Fate.KIND;
+    private int writeCount;
+    private boolean faultFree = true;
+    private StopSignal stop = new StopSignal();
+    private String stopAt = "";
+
+    /**
+     * Creates a world that contains only one foreign machine.
+     *
+     * @param name a name that is unique among the harnesses that are open at the same time
+     */
+    public SimulationHarness(String name) {
+        this.dataDirectory =
+                TEMP_DIRECTORY.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
+        this.world = SimulatedWorld.inMemory(dataDirectory, pace, new RequestInterceptor());
+        this.keeper = new UnlockKeyOperator(world);
+        this.disruptions = new DisruptionMonitor(world);
+        HostTag foreign = new HostTag(
+                new Ownership(TopologyShape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN_HOST), FOREIGN_HOST);
+        try {
+            world.machines().create(foreign, "debian-12", "", Duration.ZERO, "");
+        } catch (RemoteException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The result of one simulated process. */
+    public record RunResult(
+            Operation operation,
+            Optional<TopologyShape> shape,
+            Optional<State> priorState,
+            Optional<Plan> plan,
+            List<String> planDiagnostics,
+            Optional<ApplyResult> applyResult,
+            Optional<Throwable> failure,
+            List<String> startedSteps,
+            Duration duration,
+            boolean mustConverge) {
+
+        /** Returns a copy that marks this run as one that must have converged. */
+        public RunResult requiringConvergence() {
+            return new RunResult(
+                    operation,
+                    shape,
+                    priorState,
+                    plan,
+                    planDiagnostics,
+                    applyResult,
+                    failure,
+                    startedSteps,
+                    duration,
+                    true);
+        }
+
+        /** Returns whether the plan was applied completely. */
+        public boolean isComplete() {
+            return applyResult.filter(ApplyResult::isComplete).isPresent();
+        }
+    }
+
+    public SimulatedWorld world() {
+        return world;
+    }
+
+    public MemoryStore store() {
+        return store;
+    }
+
+    /** Returns the machines that belong to this harness's topology and lineage. */
+    public List<SimulatedMachine> machines() {
+        return world.machines().all().stream()
+                .filter(machine -> machine.tag().owner().equals(OWNER))
+                .toList();
+    }
+
+    public Collection<SimulatedMachine> allMachines() {
+        return world.machines().all();
+    }
+
+    /** Returns every message that skep has reported to the user so far. */
+    public List<String> messages() {
+        return messages;
+    }
+
+    /** Returns the violations that were detected during runs. Each starts with the name of its invariant. */
+    public List<String> violations() {
+        return violations;
+    }
+
+    /** Returns whether the most recent process was killed. */
+    public boolean wasKilled() {
+        return killed;
+    }
+
+    /** Returns a counter that increases with every request that may change a host or a swarm. */
+    public int writeCount() {
+        return writeCount + world.swarms().stream().mapToInt(FakeSwarm::changes).sum();
+    }
+
+    /** Returns the networks that another user created in each swarm that still exists and has quorum, by swarm ID. */
+    public SortedMap<String, List<String>> foreignNetworks() {
+        TreeMap<String, List<String>> networks = new TreeMap<>();
+        for (FakeSwarm swarm : world.swarms()) {
+            if (!swarm.over() && swarm.holds()) {
+                networks.put(
+                        swarm.id(),
+                        swarm.objects("networks").stream()
+                                .filter(network ->
+                                        network.path("Name").asString("").equals("theirs"))
+                                .map(network -> network.path("Id").asString("") + network.path("Labels"))
+                                .toList());
+            }
+        }
+        return networks;
+    }
+
+    /** Performs one operation and returns its result. */
+    public RunResult perform(Operation operation) throws InterruptedException {
+        switch (operation.verb()) {
+            case "apply" -> {
+                return runProcess(operation, TopologyShape.parse(operation.argument()), PlanOptions.DEFAULT);
+            }
+            case "destroy" -> {
+                return runProcess(operation, EMPTY_SHAPE, PlanOptions.DESTROY);
+            }
+            case "drain", "activate", "rebalance" -> {
+                return runProcess(
+                        operation,
+                        Optional.empty(),
+                        (operationContext, _) -> new PlanAttempt(
+                                Optional.of(OperatorCommands.plan(operationContext, operation)), List.of()));
+            }
+            case "saved" -> {
+                return runProcess(operation, Optional.empty(), (_, _) -> new PlanAttempt(rival.takePlan(), List.of()));
+            }
+            case "save" ->
+                rival.savePlan(new PlanOperation(operationContext())
+                        .run(cachedTopology(TopologyShape.parse(operation.argument())), PlanOptions.DEFAULT)
+                        .plan());
+            case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
+            default -> disturb(operation.verb(), operation.argument());
+        }
+        return new RunResult(
+                operation,
+                Optional.empty(),
+                store.load(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Duration.ZERO,
+                false);
+    }
+
+    /** Injects a fault into a host, unless the swarm cannot tolerate losing that host. */
+    private void disturb(String verb, String host) {
+        faultFree = false;
+        if (!world.spares(host)) {
+            return;
+        }
+        switch (verb) {
+            case "vanish" -> world.vanish(host);
+            case "reboot" -> world.reboot(host, Duration.ofMinutes(1));
+            case "cut" -> world.cut(host, Duration.ofMinutes(1));
+            case "crash" -> world.stopEngine(host);
+            case "flush" -> world.flushFirewall(host);
+            case "disk" -> world.fillDisk(host, true);
+            default -> throw new IllegalArgumentException("unknown operation: " + verb);
+        }
+    }
+
+    /** Creates the plan for a process, or the diagnostics that explain why there is none. */
+    private interface PlanSource {
+        PlanAttempt createPlan(OperationContext operationContext, Operation operation)
+                throws InterruptedException, RemoteException;
+    }
+
+    private record PlanAttempt(Optional<Plan> plan, List<String> diagnostics) {}
+
+    private RunResult runProcess(Operation operation, TopologyShape shape, PlanOptions options)
+            throws InterruptedException {
+        return runProcess(operation, Optional.of(shape), (operationContext, _) -> {
+            PlanResult planResult = new PlanOperation(operationContext).run(cachedTopology(shape), options);
+            return new PlanAttempt(
+                    planResult.plan(),
+                    planResult.diagnostics().list().stream()
+                            .map(each -> each.summary() + ": " + each.detail() + " "
+                                    + each.hint().orElse(""))
+                            .toList());
+        });
+    }
+
+    private RunResult runProcess(Operation operation, Optional<TopologyShape> shape, PlanSource planSource)
+            throws InterruptedException {
+        life = operation.kill() != 0 ? ProcessLifetime.killedAt(operation.kill()) : ProcessLifetime.unlimited();
+        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, pace);
+        store.attach(life);
+        stop = new StopSignal();
+        faultFree &= operation.kill() == 0 && operation.faults().isEmpty();
+        disruptions.startProcess(shape);
+        running = true;
+        Optional<State> priorState = store.load();
+        Instant start = pace.now();
+        Optional<Plan> plan = Optional.empty();
+        List<String> planDiagnostics = List.of();
+        Optional<ApplyResult> applyResult = Optional.empty();
+        Optional<Throwable> failure = Optional.empty();
+        try {
+            OperationContext operationContext = operationContext();
+            PlanAttempt attempt = planSource.createPlan(operationContext, operation);
+            plan = attempt.plan();
+            keeper.respondTo(attempt.diagnostics());
+            if (plan.isPresent()) {
+                applyResult =
+                        Optional.of(new ApplyOperation(operationContext, stop, preflight(operation)).run(plan.get()));
+            } else {
+                planDiagnostics = attempt.diagnostics();
+            }
+        } catch (RuntimeException | RemoteException | ProcessLifetime.Killed cause) {
+            failure = Optional.of(cause);
+        }
+        if (life.hasEnded()) {
+            // Report the kill instead of any exception that the process threw after it was killed.
+            failure = Optional.of(new ProcessLifetime.Killed());
+        }
+        killed = life.hasEnded();
+        applyResult.ifPresent(cause -> keeper.respondTo(
+                cause.failed().stream().map(ApplyResult.Failure::error).toList()));
+        failure.ifPresent(cause -> messages.add(String.valueOf(cause.getMessage())));
+        running = false;
+        faults = Fate.KIND;
+        List<String> stepIds = List.copyOf(startedStepIds);
+        startedStepIds.clear();
+        life = ProcessLifetime.unlimited();
+        store.attach(life);
+        createForeignNetworks();
+        return new RunResult(
+                operation,
+                shape,
+                priorState,
+                plan,
+                planDiagnostics,
+                applyResult,
+                failure,
+                stepIds,
+                Duration.between(start, pace.now()),
+                false);
+    }
+
+    private final List<String> startedStepIds = new ArrayList<>();
+
+    /** Simulates another user who creates one network in every new swarm. */
+    private void createForeignNetworks() {
+        foreignNetworks().forEach((id, networks) -> {
+            if (networks.isEmpty() && swarmsWithForeignNetwork.add(id)) {
+                world.swarms().stream()
+                        .filter(swarm -> swarm.id().equals(id))
+                        .forEach(swarm ->
+                                swarm.makeByHand("networks", EngineJson.object().put("Name", "theirs")));
+            }
+        });
+    }
+
+    private final Set<String> swarmsWithForeignNetwork = new TreeSet<>();
+
+    /** Returns the IDs of the swarms in which a foreign network was created. */
+    public Set<String> swarmsWithForeignNetwork() {
+        return swarmsWithForeignNetwork;
+    }
+
+    private static Topology cachedTopology(TopologyShape shape) {
+        if (TOPOLOGIES.size() > MAX_CACHED_TOPOLOGIES) {
+            TOPOLOGIES.clear();
+        }
+        return TOPOLOGIES.computeIfAbsent(shape, SimulationHarness::topology);
+    }
+
+    /** Parses the topology of a shape and adds the configuration that is derived from several blocks. */
+    static Topology topology(TopologyShape shape) {
+        Diagnostics problems = new Diagnostics();
+        Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), Map.of(), problems)
+                .read(DIRECTORY, Map.of("main.hcl", shape.toHcl()), Map.of(), List.of());
+        if (problems.hasErrors()) {
+            throw new IllegalArgumentException(shape.toHcl() + problems.list());
+        }
+        return COMPONENTS.complete(topology.orElseThrow());
+    }
+
+    /**
+     * Returns the preflight checks of {@code skep apply}. The host checks use threads, so they run only when no seeded
+     * fault depends on the order of requests.
+     */
+    private Preflight preflight(Operation operation) {
+        return operation.verb().equals("apply") || operation.verb().equals("destroy")
+                ? new TrialPreflight(faultFree, pace)
+                : Preflight.NONE;
+    }
+
+    /** Returns whether no fault, kill or disturbance has occurred yet. */
+    public boolean isFaultFree() {
+        return faultFree;
+    }
+
+    /**
+     * Requests a graceful stop, as the user would, when a step of the given type starts. An empty string means never.
+     */
+    public void stopAt(String step) {
+        stopAt = step;
+    }
+
+    public OperationContext operationContext() {
+        return new OperationContext(
+                DIRECTORY,
+                dataDirectory,
+                TYPES,
+                COMPONENTS.rules(),
+                store,
+                world,
+                CredentialStore.NONE,
+                keeper::environmentVariable,
+                (_, _) -> Optional.empty(),
+                this::onEvent,
+                pace,
+                () -> LINEAGE,
+                1,
+                Duration.ZERO);
+    }
+
+    private void onEvent(Event event) {
+        switch (event) {
+            case Event.StepStarted(String id, var step) -> {
+                startedStepIds.add(id);
+                if (!stopAt.isEmpty() && id.endsWith(stopAt)) {
+                    stop.request();
+                }
+                messages.add(step.title());
+            }
+            case Event.StepProgress(var _, var _, String line) -> messages.add(line);
+            case Event.StepFailed(var _, var _, String error, var _) -> messages.add(error);
+            case Event.RefreshStarted _,
+                    Event.RefreshFinished _,
+                    Event.StepCompleted _,
+                    Event.ChangeCompleted _,
+                    Event.Stopping _ -> {}
+        }
+    }
+
+    @Override
+    public void close() {
+        world.close();
+        if (!Files.isDirectory(dataDirectory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(dataDirectory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Intercepts every request to a host. It may kill the process before or after the request, injects faults, and
+     * records invariant violations.
+     */
+    private final class RequestInterceptor implements Fate {
+
+        @Override
+        public void before(String host, String request) throws RemoteException, InterruptedException {
+            if (!running) {
+                return;
+            }
+            life.onEvent();
+            faults.before(host, request);
+            if (store.isLocked() && rival.tryApply(SimulationHarness.this::operationContext)) {
+                violations.add("SingleWriter: a second apply started before " + request + " on " + host);
+            }
+            String verb = request.split(" ", 2)[0];
+            if (!verb.equals("look") && !verb.equals("find") && !verb.equals("dial")) {
+                writeCount++;
+                if (!store.isLocked()) {
+                    violations.add("SingleWriter: " + request + " on " + host + " without the lock");
+                }
+                checkRestart(host, request);
+            }
+        }
+
+        /** Records a violation if the request stops or restarts an engine that the swarm needs for quorum. */
+        private void checkRestart(String host, String request) {
+            boolean restarts =
+                    request.contains("systemctl restart docker") || request.contains("systemctl stop docker");
+            boolean restartsOneOfSeveralManagers = restarts
+                    && world.has(host)
+                    && Optional.ofNullable(world.engine(host).swarm())
+                            .filter(swarm -> UnlockKeyOperator.managerCount(swarm) > 1)
+                            .isPresent();
+            if (restartsOneOfSeveralManagers && !world.spares(host)) {
+                violations.add(
+                        "QuorumHeld: the engine on " + host + " was restarted, but the swarm has no quorum without it");
+            }
+        }
+
+        @Override
+        public void after(String host, String request) throws RemoteException, InterruptedException {
+            if (!running) {
+                return;
+            }
+            for (FakeSwarm swarm : world.swarms()) {
+                if (!swarm.holds() && !keeper.canUnlock(swarm)) {
+                    violations.add(
+                            "QuorumHeld: swarm " + swarm.id() + " has no quorum after " + request + " on " + host);
+                }
+            }
+            disruptions.check().ifPresent(excess -> violations.add("WithinBatch: " + excess));
+            faults.after(host, request);
+            life.onEvent();
+        }
+    }
+}
