@@ -1,9 +1,8 @@
-package io.skep.plans.testing;
+package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
-import io.skep.cli.testrunner.TestPlayground;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

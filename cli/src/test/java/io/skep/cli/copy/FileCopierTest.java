@@ -1,9 +1,11 @@
-package io.skep.provision.copy;
+package io.skep.cli.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.cli.copy.CopyProgress;
+import io.skep.provision.copy.LocalFileTree;
+import io.skep.provision.copy.FileCopier;
+import io.skep.provision.copy.CopyLocation;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakePace;
