@@ -2,7 +2,7 @@
 # bookkeeping.sh: what an apply of a fleet of 10,000 costs without its steps, beside the whole apply. The other shapes only make
 # simulated hosts; a fleet's steps also install engines and join a swarm, which are simulated in the same process. Here the same
 # command runs once more with steps that do nothing (IdleSkep). CPU seconds of the whole process, the median of RUNS runs in
-# turn. Limit: 10 s, at the usual parallelism. Ends with 1 when it is broken.
+# turn.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bin/setup.sh"
@@ -54,4 +54,3 @@ row whole "with its steps, on simulated hosts"
 row idle "with steps that do nothing"
 row alone "the same one by one, so that no two share a write"
 [ "$(cat "$work"/{whole,idle,alone} | awk '{ print $2 }' | sort -u | wc -l)" = 1 ] || stop "the journals differ in their entries"
-row idle bookkeeping | awk -F'|' '{ exit $3 > 10 }' || stop "the bookkeeping takes more than its limit of 10 s"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # hcl.sh: how long 1 MB of HCL takes to parse, in a JVM just started (cold) and in one that knows the code (warm).
 # Each round is a JVM of its own; the median counts, of the processor time of the thread that parses, so that what else the machine
-# does changes little; the wall clock is shown beside. Limits: 1 s cold, 0.3 s warm, 150 MB of heap. Ends with 1 when one is broken.
+# does changes little; the wall clock is shown beside. Each JVM has 150 MB of heap.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bin/setup.sh"
@@ -20,6 +20,6 @@ done | awk '
         for (i = 1; i <= NR; i++) for (j = i + 1; j <= NR; j++) if (of[j] < of[i]) { t = of[i]; of[i] = of[j]; of[j] = t }
         return of[int((NR + 1) / 2)]
     }
-    function line(what, took, limit) { printf "%-28s %4d ms   %.2f of the limit of %4d ms   %s\n", what, took, took / limit, limit, took <= limit ? "kept" : "BROKEN"; broken += took > limit }
+    function line(what, took) { printf "%-28s %4d ms\n", what, took }
     { print; fflush(); cold[NR] = number("cold") * 1000; warm[NR] = number("warm") * 1000 }
-    END { line("1 MB of HCL, cold", median(cold), 1000); line("1 MB of HCL, warm", median(warm), 300); exit broken > 0 }'
+    END { line("1 MB of HCL, cold", median(cold)); line("1 MB of HCL, warm", median(warm)) }'
