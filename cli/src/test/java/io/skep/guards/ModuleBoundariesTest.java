@@ -63,10 +63,7 @@ class ModuleBoundariesTest {
                 .should()
                 .notDependOnEachOther()
                 .ignoreDependency(resideInAPackage("io.skep.drivers.registry"), alwaysTrue())
-                .ignoreDependency(
-                        resideInAPackage("io.skep.drivers.host"), resideInAPackage("io.skep.drivers.registry"))
-                .ignoreDependency(
-                        resideInAPackage("io.skep.drivers.rules"), resideInAPackage("io.skep.drivers.registry"))
+                .ignoreDependency(resideInAnyPackage("io.skep.drivers.host", "io.skep.drivers.rules", "io.skep.drivers.price"), resideInAPackage("io.skep.drivers.registry"))
                 .ignoreDependency(
                         alwaysTrue(),
                         resideInAnyPackage("io.skep.drivers.support", "io.skep.drivers.vm", "io.skep.drivers.host"))

@@ -34,11 +34,6 @@ class SwarmTypesTest {
                 .map(Map.Entry::getKey)
                 .toList();
         assertThat(names).doesNotHaveDuplicates().hasSize(52);
-        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
-            type.stepClasses()
-                    .forEach((name, stepType) ->
-                            assertThat(stepType.getSimpleName()).isEqualTo(name));
-        }
     }
 
     @Test

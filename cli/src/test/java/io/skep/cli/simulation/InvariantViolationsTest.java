@@ -202,7 +202,7 @@ class InvariantViolationsTest {
         assertThat(watch.check()).isEmpty();
         harness.perform(new Operation("drain", "foxtrot", 0, ""));
 
-        assertThat(watch.check()).get().asString().contains("[echo, foxtrot] with batch = 1");
+        assertThat(watch.check()).get().asString().contains("[echo, foxtrot] are now out of service with batch = 1");
     }
 
     /** The reports come from a healthy twin of the cluster, as if status and doctor were blind to the fault. */

@@ -1,5 +1,6 @@
 package io.skep.plans.fake;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -10,7 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.nio.charset.StandardCharsets;
 
 /** Sets every updatable attribute of a fake object. A null value removes the attribute. */
-record ConfigureFake(Address address, Address target, String objectName, Entries spec) implements Step {
+record ConfigureFake(Address address, Address target, @JsonProperty("called") String objectName, Entries spec) implements Step {
 
     @Override
     public String title() {

@@ -1,5 +1,6 @@
 package io.skep.plans.fake;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -8,7 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Removes every attribute of a fake object except its size. */
-record ResetFake(Address address, Address target, String objectName) implements Step {
+record ResetFake(Address address, Address target, @JsonProperty("called") String objectName) implements Step {
 
     @Override
     public String title() {

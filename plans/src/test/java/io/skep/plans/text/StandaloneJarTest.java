@@ -26,7 +26,7 @@ import tools.jackson.databind.ObjectMapper;
  * with classifier {@code hcl}.
  */
 class StandaloneJarTest {
-    private static final String LIBRARY = "io/skep/plans/text/";
+    private static final List<String> LIBRARY = List.of("io/skep/plans/hcl", "io/skep/plans/text");
 
     @TempDir
     private Path directory;
@@ -62,7 +62,7 @@ class StandaloneJarTest {
     }
 
     private static List<String> classNames() throws IOException {
-        try (Stream<Path> files = Files.walk(classesDirectory().resolve(LIBRARY))) {
+        try (Stream<Path> files = libraryFiles()) {
             return files.filter(file -> file.toString().endsWith(".class") && !file.endsWith("package-info.class"))
                     .map(file -> classesDirectory().relativize(file).toString())
                     .map(file ->
@@ -75,7 +75,7 @@ class StandaloneJarTest {
     private Path buildJar() throws IOException {
         Path jar = directory.resolve("hcl.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
-                Stream<Path> files = Files.walk(classesDirectory().resolve(LIBRARY))) {
+                Stream<Path> files = libraryFiles()) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 out.putNextEntry(
                         new JarEntry(classesDirectory().relativize(file).toString()));
@@ -113,5 +113,10 @@ class StandaloneJarTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Stream<Path> libraryFiles() throws IOException {
+        Path classes = classesDirectory();
+        return Files.walk(classes).filter(file -> LIBRARY.stream().anyMatch(classes.relativize(file)::startsWith));
     }
 }

@@ -86,7 +86,7 @@ class HostPreflightTest {
 
         assertThatThrownBy(this::runPreflight)
                 .isInstanceOf(PreflightFailure.class)
-                .hasMessageContaining("for the reason above. Nothing was changed.");
+                .hasMessageContaining("with the error above. Nothing was changed.");
         assertThat(errorMessages()).containsExactly("c: the clock is 7200 s behind the clock of a");
         assertThat(reported)
                 .filteredOn(finding -> !finding.fatal())
@@ -134,7 +134,7 @@ class HostPreflightTest {
 
         assertThatThrownBy(this::runPreflight)
                 .isInstanceOf(PreflightFailure.class)
-                .hasMessageContaining("the 2 reasons");
+                .hasMessageContaining("the 2 errors");
         assertThat(errorMessages())
                 .containsExactly(
                         "a: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, SUSE, Alpine and Arch;"

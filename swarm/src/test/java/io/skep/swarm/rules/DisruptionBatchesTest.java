@@ -36,9 +36,9 @@ class DisruptionBatchesTest {
         assertThat(applyRules()).isEmpty();
 
         assertThat(drainOrder()).containsExactly("d", "e", "a", "b", "c");
-        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.e:CheckUpgraded", "node.a:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.e:CheckUpgraded", "node.a:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:DrainForUpgrade")).isTrue();
     }
 
     @Test
@@ -62,15 +62,15 @@ class DisruptionBatchesTest {
         applyRules();
 
         assertThat(drainOrder()).containsExactly("f", "c", "b", "d", "e", "a");
-        assertThat(graph.isOrdered("node.f:CheckUpgraded", "node.c:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.d:MakeWay")).isFalse();
-        assertThat(graph.isOrdered("node.b:NoteServices", "node.d:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.d:NoteServices", "node.b:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:NoteServices"))
+        assertThat(graph.isOrdered("node.f:CheckUpgraded", "node.c:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.d:DrainForUpgrade")).isFalse();
+        assertThat(graph.isOrdered("node.b:SnapshotServices", "node.d:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.d:SnapshotServices", "node.b:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:SnapshotServices"))
                 .isTrue();
-        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.e:MakeWay")).isTrue();
-        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.e:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:DrainForUpgrade")).isTrue();
     }
 
     @Test
@@ -81,7 +81,7 @@ class DisruptionBatchesTest {
         applyRules();
 
         assertThat(drainOrder()).containsExactly("b", "d", "a", "c");
-        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.c:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.c:DrainForUpgrade")).isTrue();
     }
 
     @Test
@@ -93,7 +93,7 @@ class DisruptionBatchesTest {
 
         applyRules();
 
-        assertThat(graph.isOrdered("node.z:CheckUpgraded", "node.b:MakeWay")).isTrue();
+        assertThat(graph.isOrdered("node.z:CheckUpgraded", "node.b:DrainForUpgrade")).isTrue();
     }
 
     @Test
@@ -156,7 +156,7 @@ class DisruptionBatchesTest {
         assertThat(graph.applyRules(plan, new EncryptedOverlayCompatibility()))
                 .hasSize(warnings)
                 .allSatisfy(diagnostic ->
-                        assertThat(diagnostic.detail()).contains("network.front", "Docker Engine 29", "a is"));
+                        assertThat(diagnostic.detail()).contains("network.front", "Docker Engine 29", "moves a across"));
     }
 
     @ParameterizedTest
@@ -189,7 +189,7 @@ class DisruptionBatchesTest {
     /** Returns the nodes in the order in which they are drained when steps run sequentially. */
     private List<String> drainOrder() {
         return graph.sequentialOrder().stream()
-                .filter(id -> id.endsWith(":MakeWay"))
+                .filter(id -> id.endsWith(":DrainForUpgrade"))
                 .map(id -> id.substring("node.".length(), id.indexOf(':')))
                 .toList();
     }

@@ -68,10 +68,10 @@ class OutageTest {
         assertThat(graph.applyRules(plan, new DisruptionBatches(), new OneManagerEngineAtATime()))
                 .isEmpty();
 
-        assertThat(graph.isOrdered("node.a:MakeWay", "host.a:CreateHost")).isTrue();
-        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:NoteServices"))
+        assertThat(graph.isOrdered("node.a:DrainForUpgrade", "host.a:CreateHost")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:SnapshotServices"))
                 .isTrue();
-        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.c:NoteServices"))
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.c:SnapshotServices"))
                 .isTrue();
     }
 

@@ -185,7 +185,7 @@ class RulesTest {
         graph.with(List.of(new Configure(engine)));
         graph.applyRules(destroyPlan, new RemoveServicesBeforeNodes());
         assertThat(graph.sequentialOrder())
-                .endsWith("node.a:RemoveNode", "swarm.cluster:EndSwarm", "engine.a:Configure");
+                .endsWith("node.a:RemoveNode", "swarm.cluster:DissolveSwarm", "engine.a:Configure");
     }
 
     @Test

@@ -81,10 +81,10 @@ class RejectionTest {
             one([1, 2])   => 1:5: Invalid function argument; The argument must be a list or set with at most one element.
             jsondecode("")   => 1:12: Invalid function argument; Invalid JSON: the string is empty.
             base64decode("!!!!")   => 1:14: Invalid function argument; The string is not valid Base64.
-            cidrhost("10.0.0.0", 1)   => 1:10: Invalid function argument; This is not a network prefix such as "10.0.0.0/16".
-            cidrhost("10.0.0.0/30", 9)   => 1:25: Invalid function argument; The prefix 10.0.0.0/30 has no host 9.
-            cidrsubnet("10.0.0.0/30", 8, 1)   => 1:27: Invalid function argument; The prefix 10.0.0.0/30 cannot be made longer by 8 bits.
-            cidrsubnet("10.0.0.0/16", 2, 4)   => 1:30: Invalid function argument; With 2 more bits there is no network 4.
+            cidrhost("10.0.0.0", 1)   => 1:10: Invalid function argument; The value must be a network prefix in CIDR notation, such as "10.0.0.0/16".
+            cidrhost("10.0.0.0/30", 9)   => 1:25: Invalid function argument; The prefix 10.0.0.0/30 has no host number 9.
+            cidrsubnet("10.0.0.0/30", 8, 1)   => 1:27: Invalid function argument; The prefix 10.0.0.0/30 cannot be extended by 8 bits.
+            cidrsubnet("10.0.0.0/16", 2, 4)   => 1:30: Invalid function argument; A prefix extension of 2 bits has no subnet number 4.
             file("../secret")   => 1:6: Invalid function argument; The path "../secret" is outside the topology directory. Use an absolute path instead.
             zipmap(["a"], [])   => 1:1: Error in function call; The function "zipmap" failed: there are 1 keys and 0 values.
             parseint("z", 10)   => 1:10: Invalid function argument; The string is not a whole number in base 10.
