@@ -63,7 +63,9 @@ class ModuleBoundariesTest {
                 .should()
                 .notDependOnEachOther()
                 .ignoreDependency(resideInAPackage("io.skep.drivers.registry"), alwaysTrue())
-                .ignoreDependency(resideInAnyPackage("io.skep.drivers.host", "io.skep.drivers.rules", "io.skep.drivers.price"), resideInAPackage("io.skep.drivers.registry"))
+                .ignoreDependency(
+                        resideInAnyPackage("io.skep.drivers.host", "io.skep.drivers.rules", "io.skep.drivers.price"),
+                        resideInAPackage("io.skep.drivers.registry"))
                 .ignoreDependency(
                         alwaysTrue(),
                         resideInAnyPackage("io.skep.drivers.support", "io.skep.drivers.vm", "io.skep.drivers.host"))

@@ -11,7 +11,11 @@ import io.skep.plans.text.value.Value.Entries;
 import java.nio.charset.StandardCharsets;
 
 /** Sets every updatable attribute of a fake object. A null value removes the attribute. */
-record ConfigureFake(Address address, Address target, @JsonProperty("called") String objectName, Entries spec) implements Step {
+record ConfigureFake(
+        Address address,
+        Address target,
+        @JsonProperty("called") String objectName,
+        Entries spec) implements Step {
 
     @Override
     public String title() {

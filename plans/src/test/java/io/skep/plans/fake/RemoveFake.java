@@ -9,7 +9,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Deletes a fake object. */
-record RemoveFake(Address address, Address target, @JsonProperty("called") String objectName) implements Step {
+record RemoveFake(
+        Address address,
+        Address target,
+        @JsonProperty("called") String objectName) implements Step {
 
     @Override
     public String title() {

@@ -9,7 +9,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Removes every attribute of a fake object except its size. */
-record ResetFake(Address address, Address target, @JsonProperty("called") String objectName) implements Step {
+record ResetFake(
+        Address address,
+        Address target,
+        @JsonProperty("called") String objectName) implements Step {
 
     @Override
     public String title() {

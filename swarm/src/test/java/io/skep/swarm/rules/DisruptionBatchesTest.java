@@ -36,9 +36,12 @@ class DisruptionBatchesTest {
         assertThat(applyRules()).isEmpty();
 
         assertThat(drainOrder()).containsExactly("d", "e", "a", "b", "c");
-        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:DrainForUpgrade")).isTrue();
-        assertThat(graph.isOrdered("node.e:CheckUpgraded", "node.a:DrainForUpgrade")).isTrue();
-        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:DrainForUpgrade"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.e:CheckUpgraded", "node.a:DrainForUpgrade"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:DrainForUpgrade"))
+                .isTrue();
     }
 
     @Test
@@ -62,15 +65,22 @@ class DisruptionBatchesTest {
         applyRules();
 
         assertThat(drainOrder()).containsExactly("f", "c", "b", "d", "e", "a");
-        assertThat(graph.isOrdered("node.f:CheckUpgraded", "node.c:DrainForUpgrade")).isTrue();
-        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:DrainForUpgrade")).isTrue();
-        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.d:DrainForUpgrade")).isFalse();
-        assertThat(graph.isOrdered("node.b:SnapshotServices", "node.d:DrainForUpgrade")).isTrue();
-        assertThat(graph.isOrdered("node.d:SnapshotServices", "node.b:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.f:CheckUpgraded", "node.c:DrainForUpgrade"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:DrainForUpgrade"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.d:DrainForUpgrade"))
+                .isFalse();
+        assertThat(graph.isOrdered("node.b:SnapshotServices", "node.d:DrainForUpgrade"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.d:SnapshotServices", "node.b:DrainForUpgrade"))
+                .isTrue();
         assertThat(graph.isOrdered("node.c:CheckUpgraded", "node.b:SnapshotServices"))
                 .isTrue();
-        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.e:DrainForUpgrade")).isTrue();
-        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.e:DrainForUpgrade"))
+                .isTrue();
+        assertThat(graph.isOrdered("node.d:CheckUpgraded", "node.e:DrainForUpgrade"))
+                .isTrue();
     }
 
     @Test
@@ -81,7 +91,8 @@ class DisruptionBatchesTest {
         applyRules();
 
         assertThat(drainOrder()).containsExactly("b", "d", "a", "c");
-        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.c:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.c:DrainForUpgrade"))
+                .isTrue();
     }
 
     @Test
@@ -93,7 +104,8 @@ class DisruptionBatchesTest {
 
         applyRules();
 
-        assertThat(graph.isOrdered("node.z:CheckUpgraded", "node.b:DrainForUpgrade")).isTrue();
+        assertThat(graph.isOrdered("node.z:CheckUpgraded", "node.b:DrainForUpgrade"))
+                .isTrue();
     }
 
     @Test
@@ -155,8 +167,8 @@ class DisruptionBatchesTest {
 
         assertThat(graph.applyRules(plan, new EncryptedOverlayCompatibility()))
                 .hasSize(warnings)
-                .allSatisfy(diagnostic ->
-                        assertThat(diagnostic.detail()).contains("network.front", "Docker Engine 29", "moves a across"));
+                .allSatisfy(diagnostic -> assertThat(diagnostic.detail())
+                        .contains("network.front", "Docker Engine 29", "moves a across"));
     }
 
     @ParameterizedTest

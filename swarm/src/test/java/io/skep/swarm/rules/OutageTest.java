@@ -68,7 +68,8 @@ class OutageTest {
         assertThat(graph.applyRules(plan, new DisruptionBatches(), new OneManagerEngineAtATime()))
                 .isEmpty();
 
-        assertThat(graph.isOrdered("node.a:DrainForUpgrade", "host.a:CreateHost")).isTrue();
+        assertThat(graph.isOrdered("node.a:DrainForUpgrade", "host.a:CreateHost"))
+                .isTrue();
         assertThat(graph.isOrdered("node.a:CheckUpgraded", "node.b:SnapshotServices"))
                 .isTrue();
         assertThat(graph.isOrdered("node.b:CheckUpgraded", "node.c:SnapshotServices"))
