@@ -21,7 +21,7 @@ run "generic" {
   }
 }
 
-run "no_such_driver" {
+run "rejects_an_unknown_driver" {
   command = plan
 
   variables {

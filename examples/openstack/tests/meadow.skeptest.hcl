@@ -1,13 +1,13 @@
 # Tests for this topology: ./skep -chdir=examples/openstack test
 
-run "all_there" {
+run "creates_all_hosts" {
   assert {
     condition     = length(world.hosts) == 3 && service.web.replicas == 2
     error_message = "Expected one manager, two workers and two replicas."
   }
 }
 
-run "a_worker_is_lost" {
+run "recreates_a_lost_worker" {
   world { vanish = ["worker-1"] }
 
   assert {

@@ -1,6 +1,6 @@
 # Tests for this topology: ./skep -chdir=examples/shop test
 
-run "small" {
+run "creates_the_default_cluster" {
   assert {
     condition     = length(world.hosts) == 6 && service.pages.replicas == 6
     error_message = "Expected three managers, three workers and two replicas of pages per worker."
@@ -12,7 +12,7 @@ run "small" {
   }
 }
 
-run "another_release_changes_the_pages_only" {
+run "new_release_updates_only_pages" {
   command = plan
 
   variables {
@@ -25,7 +25,7 @@ run "another_release_changes_the_pages_only" {
   }
 }
 
-run "a_worker_is_lost" {
+run "recreates_a_lost_worker" {
   world { vanish = ["front-1"] }
 
   assert {
@@ -34,7 +34,7 @@ run "a_worker_is_lost" {
   }
 }
 
-run "four_managers_are_refused" {
+run "rejects_four_managers" {
   command = plan
 
   variables {
@@ -44,7 +44,7 @@ run "four_managers_are_refused" {
   expect_failures = [var.managers]
 }
 
-run "fewer_managers_are_warned_of" {
+run "warns_about_removing_managers" {
   command = plan
 
   variables {

@@ -4,7 +4,7 @@ variables {
   workers = 4
 }
 
-run "all_there" {
+run "creates_all_hosts" {
   assert {
     condition     = length(world.hosts) == 3 + var.workers
     error_message = "Expected three managers and ${var.workers} workers, but found ${length(world.hosts)} hosts."
@@ -16,7 +16,7 @@ run "all_there" {
   }
 }
 
-run "a_worker_vanishes" {
+run "detects_a_lost_worker" {
   command = plan
 
   world {
@@ -29,14 +29,14 @@ run "a_worker_vanishes" {
   }
 }
 
-run "it_is_made_again" {
+run "recreates_the_lost_worker" {
   assert {
     condition     = contains(world.hosts, "worker-2")
     error_message = "There is no worker-2."
   }
 }
 
-run "nothing_goes_right" {
+run "fails_under_faults" {
   variables {
     workers = 5
   }
@@ -48,7 +48,7 @@ run "nothing_goes_right" {
   expect_failures = [host.worker]
 }
 
-run "but_the_next_apply_gets_there" {
+run "recovers_on_the_next_apply" {
   variables {
     workers = 5
   }
@@ -59,7 +59,7 @@ run "but_the_next_apply_gets_there" {
   }
 }
 
-run "then_there_is_nothing_to_do" {
+run "plans_no_further_changes" {
   command = plan
 
   variables {
