@@ -36,7 +36,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,8 +51,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -88,9 +85,11 @@ public final class SimulationHarness implements AutoCloseable {
     private final SimulatedWorld world;
     private final UnlockKeyOperator keeper;
     private final DisruptionMonitor disruptions;
+    private final ForeignNetworks foreignNetworks;
     private final CompetingProcess rival = new CompetingProcess();
     private final List<String> messages = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+    private final List<String> startedStepIds = new ArrayList<>();
     private ProcessLifetime life = ProcessLifetime.unlimited();
     private boolean running;
     private boolean killed;
@@ -111,6 +110,7 @@ public final class SimulationHarness implements AutoCloseable {
         this.world = SimulatedWorld.inMemory(dataDirectory, pace, new RequestInterceptor());
         this.keeper = new UnlockKeyOperator(world);
         this.disruptions = new DisruptionMonitor(world);
+        this.foreignNetworks = new ForeignNetworks(world);
         HostTag foreign = new HostTag(
                 new Ownership(TopologyShape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN_HOST), FOREIGN_HOST);
         try {
@@ -195,19 +195,7 @@ public final class SimulationHarness implements AutoCloseable {
 
     /** Returns the networks that another user created in each swarm that still exists and has quorum, by swarm ID. */
     public SortedMap<String, List<String>> foreignNetworks() {
-        TreeMap<String, List<String>> networks = new TreeMap<>();
-        for (FakeSwarm swarm : world.swarms()) {
-            if (!swarm.over() && swarm.holds()) {
-                networks.put(
-                        swarm.id(),
-                        swarm.objects("networks").stream()
-                                .filter(network ->
-                                        network.path("Name").asString("").equals("theirs"))
-                                .map(network -> network.path("Id").asString("") + network.path("Labels"))
-                                .toList());
-            }
-        }
-        return networks;
+        return foreignNetworks.bySwarm();
     }
 
     /** Performs one operation and returns its result. */
@@ -330,7 +318,7 @@ public final class SimulationHarness implements AutoCloseable {
         startedStepIds.clear();
         life = ProcessLifetime.unlimited();
         store.attach(life);
-        createForeignNetworks();
+        foreignNetworks.createInNewSwarms();
         return new RunResult(
                 operation,
                 shape,
@@ -344,25 +332,9 @@ public final class SimulationHarness implements AutoCloseable {
                 false);
     }
 
-    private final List<String> startedStepIds = new ArrayList<>();
-
-    /** Simulates another user who creates one network in every new swarm. */
-    private void createForeignNetworks() {
-        foreignNetworks().forEach((id, networks) -> {
-            if (networks.isEmpty() && swarmsWithForeignNetwork.add(id)) {
-                world.swarms().stream()
-                        .filter(swarm -> swarm.id().equals(id))
-                        .forEach(swarm ->
-                                swarm.makeByHand("networks", EngineJson.object().put("Name", "theirs")));
-            }
-        });
-    }
-
-    private final Set<String> swarmsWithForeignNetwork = new TreeSet<>();
-
     /** Returns the IDs of the swarms in which a foreign network was created. */
     public Set<String> swarmsWithForeignNetwork() {
-        return swarmsWithForeignNetwork;
+        return foreignNetworks.swarmIds();
     }
 
     private static Topology cachedTopology(TopologyShape shape) {
