@@ -167,6 +167,7 @@ class EncryptionTest {
                 List.of("encryption { passphrases = \"x\" }", "Did you mean \"passphrase\"?"),
                 List.of("encryption { program = [] }", "list of non-sensitive strings"),
                 List.of("encryption {\n enforced = true\n }", "no key is configured"),
+                List.of("encryption { enforced = \"true\" }", "no key is configured"),
                 List.of("postgres {}", "missing required attributes: url"),
                 List.of("postgres { url = \"postgres://bee:CANARY@db/skep\" }", "must not contain a user or password"),
                 List.of("postgress { url = \"postgres://db/skep\" }", "Did you mean \"postgres\"?"),
@@ -194,5 +195,15 @@ class EncryptionTest {
 
         assertThat(cli.run("plan").exit()).isEqualTo(1);
         assertThat(cli.fleet.objects()).hasSize(1);
+    }
+
+    @Test
+    void warns_if_enforced_is_not_a_bool() {
+        cli.write("main.hcl", "skep {\n state {\n encryption { enforced = \"yes\" }\n }\n}\nthing \"a\" {}\n");
+
+        Result result = cli.run("plan");
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out() + result.err()).containsOnlyOnce("Encryption is not enforced.");
     }
 }

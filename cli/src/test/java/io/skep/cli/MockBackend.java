@@ -24,6 +24,7 @@ final class MockBackend implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, byte[]> objects = new TreeMap<>();
     private BooleanSupplier down = () -> false;
+    private boolean journalsDenied;
 
     MockBackend() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
@@ -60,6 +61,11 @@ final class MockBackend implements AutoCloseable {
         down = condition;
     }
 
+    /** Makes the server respond with 403 to every write of a journal object. */
+    synchronized void denyJournalWrites() {
+        journalsDenied = true;
+    }
+
     private static Stream<String> decodeEntries(String document) {
         return JsonMapper.shared()
                 .readTree(document)
@@ -84,6 +90,8 @@ final class MockBackend implements AutoCloseable {
                 send(exchange, 200, listing(exchange.getRequestURI().getQuery().replaceFirst(".*prefix=", "")));
             } else if (exchange.getRequestMethod().equals("GET")) {
                 send(exchange, stored == null ? 404 : 200, stored == null ? new byte[0] : stored);
+            } else if (journalsDenied && path.contains("journal")) {
+                send(exchange, 403, new byte[0]);
             } else if (exchange.getRequestMethod().equals("DELETE")) {
                 objects.remove(path);
                 send(exchange, 200, new byte[0]);

@@ -85,4 +85,19 @@ class PoliciesTest {
         assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
         assertThat(result.err()).contains("nothing");
     }
+
+    @Test
+    void a_misspelled_enforcement_is_mandatory_with_a_warning() {
+        String policy = "policy \"p\" {\n condition = false\n error_message = \"No.\"\n enforcement = \"%s\"\n}\n";
+
+        Result misspelled =
+                cli.write("policy.hcl", policy.formatted("advisery")).run("plan");
+        Result mandatory =
+                cli.write("policy.hcl", policy.formatted("mandatory")).run("plan");
+
+        assertThat(misspelled.exit()).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(misspelled.out() + misspelled.err()).contains("Warning: Invalid enforcement");
+        assertThat(mandatory.exit()).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(mandatory.out() + mandatory.err()).doesNotContain("Invalid enforcement");
+    }
 }

@@ -214,4 +214,24 @@ class SensitiveValuesTest {
             assertThat(result.out() + result.err()).contains("Too short.").doesNotContain("hunter2", "hunter3");
         }
     }
+
+    @Test
+    void json_output_warns_about_a_nested_sensitive_value() {
+        cli.setEnvironment("SKEP_VAR_pw", "hunter2");
+        cli.write("main.hcl", """
+                variable "pw" { sensitive = true }
+                thing "a" {}
+                output "login" {
+                  value = { user = "bee", password = thing.a.id == "" ? "" : var.pw }
+                }
+                """);
+        Result applied = cli.run("apply", "-auto-approve");
+        assertThat(applied.exit()).as(applied.err()).isZero();
+
+        Result result = cli.run("output", "-json", "login");
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out()).contains("\"password\":null", "bee");
+        assertThat(result.err()).contains("Warning: Output \"login\" contains sensitive values");
+    }
 }

@@ -57,6 +57,22 @@ class SharedBackendTest {
         return result.out();
     }
 
+    @Test
+    void state_mv_and_rm_report_no_success_if_the_state_cannot_be_written() throws IOException {
+        FakeFleetCli ann = checkout("ann", topology(NAME, "s3"));
+        runSuccessfully(ann, "apply", "-auto-approve");
+        backend.denyJournalWrites();
+
+        Result removed = ann.run("state", "rm", "thing.a");
+        Result moved = ann.run("state", "mv", "thing.a", "thing.c");
+
+        assertThat(removed.exit()).isNotZero();
+        assertThat(removed.out()).isEmpty();
+        assertThat(moved.exit()).isNotZero();
+        assertThat(moved.out()).isEmpty();
+        assertThat(runSuccessfully(ann, "state", "rm", "-dry-run", "thing.a")).contains("Would remove thing.a");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"http", "s3"})
     void other_checkouts_list_select_and_delete_a_workspace(String type) throws IOException {

@@ -42,6 +42,14 @@ class UnsetVariablesTest {
         assertThat(planned.err()).contains("Error: No value for variable");
     }
 
+    @Test
+    void validate_warns_about_a_variable_that_is_explicitly_not_sensitive() throws IOException {
+        Left validated = run("variable \"plain\" { sensitive = false }", "validate");
+
+        assertThat(validated.exit()).as(validated.err()).isZero();
+        assertThat(validated.err()).contains("Warning: No value for variable", "\"plain\"");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -196,7 +196,7 @@ class InitTest {
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("contain each other in a cycle");
         assertThat(skep.type("init").err()).contains("No hosts were specified.");
         assertThat(skep.type("init", "-managers=2", "192.0.2.1").err())
-                .contains("Cannot choose 2 managers from only 1 hosts.");
+                .contains("Cannot choose 2 managers from only 1 host.");
         assertThat(skep.type("init", "ssh://a b").err()).contains("is not a valid destination");
         assertThat(directory.resolve("topology.hcl")).doesNotExist();
     }

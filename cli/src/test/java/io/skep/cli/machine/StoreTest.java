@@ -1,13 +1,18 @@
 package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.cli.machine.MachineCliFixture.Result;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -310,5 +315,27 @@ class StoreTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.err()).contains("ca-key.pem", "Restore the certificate, or move the key");
         assertThat(store.resolve("certs/ca.pem")).doesNotExist();
+    }
+
+    @Test
+    void reports_why_a_config_cannot_be_read() throws IOException {
+        Path file = store.resolve("machines/m1/config.json");
+        Files.write(file, new byte[] {(byte) 0xff});
+        assertThat(cli.run("url", "m1").err()).contains("config.json: not valid UTF-8");
+
+        Files.delete(file);
+        assertThat(cli.run("url", "m1").err()).contains("config.json: no such file or directory");
+    }
+
+    @Test
+    void rejects_an_environment_variable_that_is_not_a_number() throws Exception {
+        MachineFlag flag =
+                MachineFlag.number("generic-ssh-port", 22, "SSH port").withEnvVar("GENERIC_SSH_PORT");
+        ParsedArguments arguments =
+                ParsedArguments.parse(List.of(flag), List.of(), Map.of("GENERIC_SSH_PORT", "abc"), true);
+
+        assertThatThrownBy(() -> arguments.number(flag.name()))
+                .isInstanceOf(MachineError.class)
+                .hasMessageContaining("invalid value \"abc\" in $GENERIC_SSH_PORT");
     }
 }

@@ -231,6 +231,24 @@ class TlsTest {
                         "on main.hcl line 11, in tls");
     }
 
+    @Test
+    void a_docker_context_is_kept_if_only_the_local_certificates_are_missing() throws Exception {
+        SimulatedSkep withDockerConfig =
+                skep.with(Map.of("DOCKER_CONFIG", directory.resolve("docker").toString()));
+        assertSuccess(withDockerConfig.type("context", "create", "m-0"));
+        Files.move(directory.resolve(".skep/tls/alice"), directory.resolve("moved"));
+        writeTopology(TOPOLOGY + "host \"extra\" {\n driver \"simulated\" {}\n}\n");
+
+        Left applied = assertSuccess(withDockerConfig.type("apply", "-auto-approve", "-target=host.extra"));
+
+        assertThat(applied.err()).contains("Docker context \"shop-m-0\" was not updated", "not on this machine");
+        try (Stream<Path> files = Files.walk(directory.resolve("docker"))) {
+            assertThat(files.filter(file -> file.endsWith("key.pem")).map(TlsTest::readText))
+                    .containsExactly(readText(directory.resolve("moved/key.pem")));
+        }
+        assertSuccess(withDockerConfig.type("context", "rm", "shop-m-0"));
+    }
+
     private void writeTopology(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
     }

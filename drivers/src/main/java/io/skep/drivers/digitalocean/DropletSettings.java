@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Defines the settings of a {@code driver "digitalocean"} block and provides typed access to them. */
@@ -32,7 +33,7 @@ record DropletSettings(Entries entries) {
     private static final String DEFAULT_SIZE = "s-1vcpu-2gb";
     private static final String DEFAULT_IMAGE = "debian-13-x64";
     private static final Type STRING_LIST = new Type.ListOf(new Type.Text(), false);
-    private static final Pattern PORTS = Pattern.compile("(\\d{1,5}(?:-\\d{1,5})?)(?:/(tcp|udp))?");
+    private static final Pattern PORTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
 
     static final Schema SCHEMA = Schema.of(
                     required("region", new Type.Text(), "Region, such as fra1.").replacing(),
@@ -114,11 +115,22 @@ record DropletSettings(Entries entries) {
                     "No address is allowed to connect by SSH. Add a range, such as ssh_from = [\"198.51.100.7/32\"].");
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!PORTS.matcher(port).matches()) {
+            if (!isValidPort(port)) {
                 problems.add("open_ports: \"" + port
                         + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
         return problems;
+    }
+
+    /** Port 0 is valid: DigitalOcean reads it as all ports. */
+    private static boolean isValidPort(String portSpec) {
+        Matcher matcher = PORTS.matcher(portSpec);
+        if (!matcher.matches()) {
+            return false;
+        }
+        int first = Integer.parseInt(matcher.group(1));
+        int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
+        return first <= last && last <= 65535;
     }
 }

@@ -159,7 +159,7 @@ public final class HostType implements ResourceType {
                     ? present(site, spec, host.get(), target.stored().isPresent(), target.outputs())
                     : new Observed.Absent(driver.remains(site, tag).orElse(""));
         } catch (ForeignHost foreign) {
-            return new Observed.Foreign(foreign.why());
+            return toObserved(foreign);
         } catch (DriverUnavailableException missing) {
             return target.stored().isPresent() ? unreachable(spec, missing) : new Observed.Absent();
         } catch (RemoteException e) {
@@ -190,7 +190,7 @@ public final class HostType implements ResourceType {
                     .map(host -> present(site, spec, host, true, Entries.NONE))
                     .orElseGet(Observed.Absent::new));
         } catch (ForeignHost foreign) {
-            return Optional.of(new Observed.Foreign(foreign.why()));
+            return Optional.of(toObserved(foreign));
         } catch (RemoteException e) {
             return Optional.of(unreachable(spec, e));
         }
@@ -311,5 +311,10 @@ public final class HostType implements ResourceType {
                 "DestroyHost", DestroyHost.class,
                 "ReachHost", AwaitSsh.class,
                 "PowerHost", PowerHost.class);
+    }
+
+    /** Drops the message's final period, because the reason is embedded in other sentences. */
+    private static Observed toObserved(ForeignHost foreign) {
+        return new Observed.Foreign(foreign.why().replaceFirst("\\.$", ""));
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record OpenPorts(String protocol, int first, int last, String source) {
 
-    static final Pattern SYNTAX = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
+    private static final Pattern SYNTAX = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
 
     /**
      * Parses a value such as {@code 443}, {@code 53/udp} or {@code 8000-8010} as ports that are open to all IPv4
@@ -34,6 +34,14 @@ record OpenPorts(String protocol, int first, int last, String source) {
                 first,
                 Optional.ofNullable(matcher.group(2)).map(Integer::valueOf).orElse(first),
                 "0.0.0.0/0");
+    }
+
+    static boolean isValid(String portSpec) {
+        if (!SYNTAX.matcher(portSpec).matches()) {
+            return false;
+        }
+        OpenPorts ports = parsePublic(portSpec);
+        return ports.first <= ports.last && ports.last <= 65535;
     }
 
     boolean isIpv6() {

@@ -111,7 +111,7 @@ record OpenStackSettings(Entries entries) {
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!OpenPorts.SYNTAX.matcher(port).matches()) {
+            if (!OpenPorts.isValid(port)) {
                 problems.add("open_ports: \"" + port
                         + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }

@@ -16,6 +16,7 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -147,6 +148,19 @@ class DigitalOceanDriverTest extends PoweredContract {
                                 .contains(key.line()));
         assertThat(host.privateAddress())
                 .hasValueSatisfying(address -> assertThat(address).startsWith("10.110."));
+    }
+
+    @Test
+    void rejects_ports_out_of_range_and_reversed_ranges() {
+        Entries settings = Entries.NONE
+                .with("ssh_from", Values.texts(List.of("192.0.2.0/24")))
+                .with(
+                        "open_ports",
+                        Values.texts(List.of("70000", "90-80", "1-65536/udp", "0", "80-80", "1-65535/udp")));
+
+        assertThat(DropletSettings.validate(settings))
+                .map(problem -> problem.split("\"", 3)[1])
+                .containsExactly("70000", "90-80", "1-65536/udp");
     }
 
     @ParameterizedTest

@@ -102,7 +102,7 @@ public final class FakeDriver implements Driver, PowerControl {
         Optional<Machine> machine = Optional.ofNullable(machines.all().get(FakeMachines.nameFor(tag)));
         if (machine.isPresent() && !machine.get().tag().equals(tag)) {
             throw new ForeignHost("A machine named " + FakeMachines.nameFor(tag) + " already exists, and it belongs to "
-                    + machine.get().tag());
+                    + machine.get().tag() + ".");
         }
         return machine;
     }

@@ -242,7 +242,12 @@ class HostTypeTest {
     @Test
     void a_host_of_another_lineage_is_foreign() throws Exception {
         machines.add(new HostTag(new Ownership("shop", "lineage-2"), ALPHA, "alpha"), Entries.NONE);
-        assertThat(refresh(Optional.of(desiredSpec()), Optional.empty())).isInstanceOf(Observed.Foreign.class);
+        assertThat(refresh(Optional.of(desiredSpec()), Optional.empty()))
+                .isInstanceOfSatisfying(
+                        Observed.Foreign.class,
+                        foreign -> assertThat(foreign.reason())
+                                .contains("already exists")
+                                .doesNotEndWith("."));
         Step create = onlyStep(new Change.Create(ALPHA, desiredSpec(), false));
         assertThatThrownBy(() -> create.run(context)).isInstanceOf(ForeignHost.class);
     }

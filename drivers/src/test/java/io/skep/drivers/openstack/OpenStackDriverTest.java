@@ -148,6 +148,19 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
+    void rejects_ports_out_of_range_and_reversed_ranges() {
+        Entries settings = Entries.NONE
+                .with("ssh_from", Values.texts(List.of("192.0.2.0/24")))
+                .with(
+                        "open_ports",
+                        Values.texts(List.of("70000", "90-80", "1-65536/udp", "0", "80-80", "1-65535/udp")));
+
+        assertThat(OpenStackSettings.validate(settings))
+                .map(problem -> problem.split("\"", 3)[1])
+                .containsExactly("70000", "90-80", "1-65536/udp");
+    }
+
+    @Test
     void allows_swarm_traffic_among_hosts_and_ssh_only_from_configured_ranges() throws Exception {
         create("alpha", Map.of());
         create(

@@ -108,7 +108,9 @@ final class SwarmCa {
             }
             throw new RemoteException(
                     timeout.getMessage() + ": " + String.join(", ", downNodes)
-                            + " is down. Bring it back online or remove it,"
+                            + (downNodes.size() == 1
+                                    ? " is down. Bring it back online or remove it,"
+                                    : " are down. Bring them back online or remove them,")
                             + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
                     true,
                     timeout);

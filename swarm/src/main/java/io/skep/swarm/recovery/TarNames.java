@@ -36,8 +36,12 @@ final class TarNames {
                     continue;
                 }
                 names.add(readField(header, 0, NAME_LENGTH));
-                long size = Long.parseLong(
-                        "0" + readField(header, SIZE_OFFSET, SIZE_LENGTH).strip(), 8);
+                String octalSize =
+                        "0" + readField(header, SIZE_OFFSET, SIZE_LENGTH).strip();
+                if (!octalSize.matches("[0-7]+")) {
+                    throw new IOException("a tar header is invalid");
+                }
+                long size = Long.parseLong(octalSize, 8);
                 in.skipNBytes((size + BLOCK_SIZE - 1) / BLOCK_SIZE * BLOCK_SIZE);
             }
             if (!sawEndMarker) {

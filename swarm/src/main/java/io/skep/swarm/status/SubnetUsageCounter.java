@@ -3,10 +3,13 @@ package io.skep.swarm.status;
 import io.skep.plans.hcl.net.Cidr;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,7 +35,7 @@ final class SubnetUsageCounter {
                     usages.add(new SubnetUsage(
                             network.path("Name").asString(""),
                             subnet,
-                            countUsedAddresses(id, services, tasks),
+                            countUsedAddresses(id, cidr.get(), services, tasks),
                             capacity(cidr.get())));
                 }
             }
@@ -41,17 +44,23 @@ final class SubnetUsageCounter {
         return usages;
     }
 
-    /** Counts the addresses of tasks and services, plus one load balancer endpoint for each node that runs a task. */
-    private static long countUsedAddresses(String networkId, List<ObjectNode> services, List<ObjectNode> tasks) {
+    /**
+     * Counts the subnet's addresses of tasks and services, plus one load balancer endpoint for each node that runs a
+     * task. The documents do not have the endpoint's address, so it counts toward the subnet of the node's first task.
+     */
+    private static long countUsedAddresses(
+            String networkId, Cidr subnet, List<ObjectNode> services, List<ObjectNode> tasks) {
         Set<String> addresses = new HashSet<>();
-        Set<String> nodes = new HashSet<>();
+        Map<String, String> firstAddressByNode = new HashMap<>();
         for (ObjectNode task : tasks) {
             boolean running = task.path("DesiredState").asString("").equals("running");
             for (JsonNode attachment : task.path("NetworksAttachments")) {
                 if (running
                         && attachment.path("Network").path("ID").asString("").equals(networkId)) {
-                    attachment.path("Addresses").forEach(address -> addresses.add(address.asString("")));
-                    nodes.add(task.path("NodeID").asString(""));
+                    for (JsonNode address : attachment.path("Addresses")) {
+                        addresses.add(address.asString(""));
+                        firstAddressByNode.putIfAbsent(task.path("NodeID").asString(""), address.asString(""));
+                    }
                 }
             }
         }
@@ -62,7 +71,10 @@ final class SubnetUsageCounter {
                 }
             }
         }
-        return (long) addresses.size() + nodes.size();
+        return Stream.concat(addresses.stream(), firstAddressByNode.values().stream())
+                .flatMap(address -> Cidr.parseAddress(address.split("/", 2)[0]).stream())
+                .filter(subnet::contains)
+                .count();
     }
 
     /** Returns the size of a subnet without its network, broadcast and gateway addresses. */

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.Fleet;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.HostEngines;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LiveSwarmReaderTest {
@@ -42,5 +46,21 @@ class LiveSwarmReaderTest {
         assertThatThrownBy(() -> LiveSwarmReader.of(fleet.context, List.of(LEADERLESS)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("None of the hosts is a swarm manager", LEADERLESS_MESSAGE);
+    }
+
+    @Test
+    void tells_its_own_objects_from_those_of_another_topology() throws Exception {
+        Fleet fleet = new Fleet("a").formSwarm("a=manager");
+        for (var owner :
+                Map.of("ours", Fleet.OWNERSHIP.lineage(), "theirs", "another").entrySet()) {
+            var network = EngineJson.object().put("Name", owner.getKey()).put("Driver", "overlay");
+            network.putObject("Labels").put("io.skep.lineage", owner.getValue());
+            HostEngines.api(fleet.context, WITH_LEADER).post(ApiPath.to("/networks/create"), network);
+        }
+
+        assertThat(LiveSwarmReader.of(fleet.context, List.of(WITH_LEADER)).skipped())
+                .hasSize(2)
+                .contains("network ours already belongs to this topology")
+                .anyMatch(line -> line.startsWith("network theirs belongs to another skep topology"));
     }
 }

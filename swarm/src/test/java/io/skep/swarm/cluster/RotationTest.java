@@ -112,6 +112,16 @@ class RotationTest {
                 .doesNotContain("SWMKEY");
     }
 
+    @Test
+    void a_stalled_rotation_names_every_node_that_is_down() throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
+        List<Step> steps = swarm(fleet, Entries.NONE).steps(rotate("ca", "2"));
+        fleet.engine("b").silence();
+        fleet.engine("c").silence();
+
+        assertThatThrownBy(() -> fleet.context.run(steps)).hasMessageContaining("b, c are down. Bring them back");
+    }
+
     private static String digest(Fleet fleet) {
         return Values.textOf(fleet.context.outputs(Cluster.ADDRESS), "ca_digest")
                 .orElse("");

@@ -309,6 +309,15 @@ class LocalStatesTest {
                 .isEmpty();
     }
 
+    @Test
+    void the_unlock_timeout_does_not_call_a_worker_a_manager() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        fleet.engine("b").member().setMembership("inactive", "", null);
+
+        assertThatThrownBy(() -> fleet.context.run(List.of(new UnlockNode(B))))
+                .hasMessageContaining("b: the node did not become ready and reachable");
+    }
+
     private static void replace(Fleet fleet, Address node, Entries spec) throws Exception {
         fleet.context.run(
                 fleet.node.planSteps(new Change.Replace(node, spec, spec, List.of()), Fleet.planKeepingSwarm()));

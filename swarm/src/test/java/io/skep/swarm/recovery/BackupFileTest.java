@@ -8,6 +8,7 @@ import io.skep.plans.core.encryption.Passphrase;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +119,18 @@ class BackupFileTest {
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("cannot be read to the end");
         }
+    }
+
+    @Test
+    void rejects_a_gzip_file_that_is_not_a_tar_archive() throws Exception {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(archive)) {
+            gzip.write("not a tar ".repeat(200).getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThatThrownBy(() -> backup(archive.toByteArray()).validate("It"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("a tar header is invalid");
     }
 
     private static BackupFile backup(byte[] archive) {

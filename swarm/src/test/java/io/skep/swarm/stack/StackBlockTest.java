@@ -284,7 +284,7 @@ class StackBlockTest {
                 .contains("internal = true");
         assertThat(stack.messages())
                 .containsExactly(
-                        "compose.yaml:4:5: Ignored in a swarm; \"networks.driver\": A bridge network is limited to one host. skep creates an overlay network instead.");
+                        "compose.yaml:4:5: Ignored in a swarm; \"networks.a.driver\": A bridge network is limited to one host. skep creates an overlay network instead.");
     }
 
     @Test

@@ -73,6 +73,18 @@ class StatusCalculationsTest {
         assertThat(swarm(1, 1).quorumMargin()).isZero();
     }
 
+    @Test
+    void counts_each_address_only_in_its_own_subnet() {
+        List<ObjectNode> networks = objects(
+                "{'Id':'n1','Name':'back','Scope':'swarm','IPAM':{'Config':[{'Subnet':'10.0.1.0/28'},{'Subnet':'10.0.2.0/28'}]}}");
+        List<ObjectNode> services = objects("{'Endpoint':{'VirtualIPs':[{'NetworkID':'n1','Addr':'10.0.1.2/28'}]}}");
+        List<ObjectNode> tasks = objects(task("running", "a", "10.0.1.3/28"), task("running", "a", "10.0.2.3/28"));
+
+        assertThat(SubnetUsageCounter.count(networks, services, tasks))
+                .containsExactly(
+                        new SubnetUsage("back", "10.0.1.0/28", 3, 13), new SubnetUsage("back", "10.0.2.0/28", 1, 13));
+    }
+
     private static SwarmStatus swarm(int managers, int reachable) {
         List<NodeStatus> nodes = Stream.iterate(0, index -> index + 1)
                 .limit(managers)

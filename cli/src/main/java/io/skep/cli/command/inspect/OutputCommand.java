@@ -9,6 +9,7 @@ import io.skep.cli.view.plan.PlanJsonValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -68,6 +69,12 @@ public final class OutputCommand implements Callable<Integer> {
             throw new UserError(
                     "Output \"" + outputName + "\" is sensitive, so its value is not stored. To compute it, run"
                             + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
+        }
+        if (json && !raw && OpaqueValues.containsSecret(value)) {
+            skep.context()
+                    .err()
+                    .println("Warning: Output \"" + outputName
+                            + "\" contains sensitive values, which are not stored. They are shown as null.");
         }
         if (raw) {
             skep.context()

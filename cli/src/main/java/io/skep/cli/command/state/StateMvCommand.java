@@ -9,6 +9,8 @@ import io.skep.plans.core.state.StateAddresses;
 import io.skep.plans.core.state.StateMove;
 import io.skep.plans.resource.Address;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,13 +50,14 @@ public final class StateMvCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
         PrintWriter out = skep.context().out();
+        Map<Address, Address> moves = new LinkedHashMap<>();
         StateUpdate.apply(skep, lock, "state mv " + from + " " + to, dryRun, state -> {
             StateMove move = planMove(StateAddresses.parse(from), StateAddresses.parse(to), state);
-            move.moves()
-                    .forEach((source, destination) ->
-                            out.println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
+            moves.putAll(move.moves());
             return move.state();
         });
+        moves.forEach((source, destination) ->
+                out.println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
         out.println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by"
                 + " resource address may not find a moved host.");
         return ExitCode.SUCCESS.number();

@@ -40,23 +40,20 @@ public final class StateRmCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         SkepCommand skep = SkepCommand.of(spec);
-        StateUpdate.apply(
-                skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> removeFrom(skep, state));
+        TreeSet<Address> matched = new TreeSet<>();
+        StateUpdate.apply(skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> {
+            addresses.forEach(each -> matched.addAll(StateAddresses.resolve(each, state)));
+            State after = state;
+            for (Address address : matched) {
+                after = after.without(address);
+            }
+            return after;
+        });
+        matched.forEach(address -> skep.context().out().println((dryRun ? "Would remove " : "Removed ") + address));
         skep.context()
                 .out()
                 .println(
                         "No real resource was changed. The next apply manages a removed resource again if it is still in the topology.");
         return ExitCode.SUCCESS.number();
-    }
-
-    private State removeFrom(SkepCommand skep, State state) {
-        TreeSet<Address> matched = new TreeSet<>();
-        addresses.forEach(each -> matched.addAll(StateAddresses.resolve(each, state)));
-        State after = state;
-        for (Address address : matched) {
-            skep.context().out().println((dryRun ? "Would remove " : "Removed ") + address);
-            after = after.without(address);
-        }
-        return after;
     }
 }

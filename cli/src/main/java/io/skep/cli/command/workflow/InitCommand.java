@@ -150,7 +150,8 @@ public final class InitCommand implements Callable<Integer> {
         }
         int managerCount = managers > 0 ? managers : hosts.size() < DEFAULT_MANAGER_COUNT ? 1 : DEFAULT_MANAGER_COUNT;
         if (managerCount > hosts.size()) {
-            throw new UserError("Cannot choose " + managerCount + " managers from only " + hosts.size() + " hosts.");
+            throw new UserError("Cannot choose " + managerCount + " managers from only " + hosts.size()
+                    + (hosts.size() == 1 ? " host." : " hosts."));
         }
         return hosts.subList(0, managerCount);
     }

@@ -114,7 +114,13 @@ public final class ParsedArguments {
 
     /** Returns the value of an integer flag. */
     public int number(String name) {
-        return Integer.parseInt(text(name));
+        try {
+            return Integer.parseInt(text(name));
+        } catch (NumberFormatException e) {
+            // Values on the command line were validated by parse, so this one is from the environment.
+            throw MachineError.failed("invalid value \"" + text(name) + "\" in $"
+                    + flag(name).envVar() + " for flag -" + name + ": parse error");
+        }
     }
 
     /** Returns the value of a boolean flag. */

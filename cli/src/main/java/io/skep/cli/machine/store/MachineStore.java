@@ -5,9 +5,12 @@ import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.local.LocalDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -69,8 +72,13 @@ public record MachineStore(Path root) {
             throw MachineError.failed(
                     "Error loading host \"" + name + "\": " + file + " is not JSON: " + e.getOriginalMessage());
         } catch (IOException e) {
-            throw MachineError.failed(
-                    "Error loading host \"" + name + "\": open " + file + ": no such file or directory");
+            String reason = switch (e) {
+                case NoSuchFileException _ -> "no such file or directory";
+                case AccessDeniedException _ -> "permission denied";
+                case CharacterCodingException _ -> "not valid UTF-8";
+                default -> String.valueOf(e.getMessage());
+            };
+            throw MachineError.failed("Error loading host \"" + name + "\": open " + file + ": " + reason);
         }
     }
 

@@ -2,6 +2,7 @@ package io.skep.plans.core.config;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Later;
@@ -23,8 +24,8 @@ public record UnsetVariable(String name, SourceRange declaration) {
                 .filter(variable -> !providedNames.contains(variable.getKey()))
                 .filter(variable ->
                         variable.getValue().body().attribute("default").isEmpty())
-                .filter(variable ->
-                        variable.getValue().body().attribute("sensitive").isEmpty())
+                .filter(variable -> variable.getValue().body().attribute("sensitive").stream()
+                        .allMatch(flag -> flag.expression() instanceof Literal.Bool literal && !literal.value()))
                 .map(variable ->
                         new UnsetVariable(variable.getKey(), variable.getValue().header()))
                 .toList();

@@ -81,7 +81,7 @@ public final class DockerContexts {
         return readIndex().stream().map(ManagedContext::name).toList();
     }
 
-    /** Updates skep's contexts after an apply, and removes those whose engine or client can no longer be found. */
+    /** Updates skep's contexts after an apply, and removes those whose engine or client is no longer in the state. */
     public void sync(State state, TlsEngineLookup engines) {
         List<ManagedContext> contexts = readIndex();
         if (contexts.isEmpty()) {
@@ -89,13 +89,20 @@ public final class DockerContexts {
         }
         List<ManagedContext> remaining = new ArrayList<>();
         for (ManagedContext managed : contexts) {
+            if (!TlsEngineLookup.exists(state, managed.host(), managed.client())) {
+                deleteContext(managed.name());
+                continue;
+            }
+            remaining.add(managed);
             try {
                 writeContext(
                         managed.name(),
                         engines.find(state, Optional.of(managed.host()), Optional.of(managed.client())));
-                remaining.add(managed);
             } catch (UserError e) {
-                deleteContext(managed.name());
+                // The context has its own copy of the certificates, which may be the only one on this machine.
+                engines.warnings()
+                        .accept("Warning: Docker context \"" + managed.name() + "\" was not updated. "
+                                + e.getMessage());
             }
         }
         writeIndex(remaining);

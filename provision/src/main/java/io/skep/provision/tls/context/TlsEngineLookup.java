@@ -60,6 +60,18 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
         return new TlsEngine(name, clientName, endpoint, files);
     }
 
+    /** Returns whether the state has both the client and an engine with TLS enabled on the named host. */
+    static boolean exists(State state, String host, String client) {
+        return endpointsByHost(state).containsKey(host) && clientNames(state).contains(client);
+    }
+
+    private static List<String> clientNames(State state) {
+        return state.resources().keySet().stream()
+                .filter(each -> each.kind().equals(ClientType.KIND))
+                .map(Address::name)
+                .toList();
+    }
+
     private static SortedMap<String, String> endpointsByHost(State state) {
         TreeMap<String, String> endpoints = new TreeMap<>();
         for (ResourceState engine : state.resources().values()) {
@@ -96,10 +108,7 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     }
 
     private static String resolveClient(State state, Optional<String> requested) {
-        List<String> clients = state.resources().keySet().stream()
-                .filter(each -> each.kind().equals(ClientType.KIND))
-                .map(Address::name)
-                .toList();
+        List<String> clients = clientNames(state);
         String client = requested.orElseGet(() -> clients.isEmpty() ? "" : clients.getFirst());
         if (!clients.contains(client)) {
             throw new UserError(

@@ -50,7 +50,7 @@ public record UnlockNode(Address address) implements Step {
         }
         return context.poll(
                 TIMEOUT,
-                address.label() + ": the node did not become reachable as a manager",
+                address.label() + ": the node did not become ready and reachable",
                 () -> Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)))
                         .filter(entry -> NodeDocument.state(entry).equals("ready"))
                         .filter(entry -> !NodeDocument.isManager(entry) || NodeDocument.isReachable(entry))

@@ -41,7 +41,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                                         Values.text(image.withDigest(digest).text())),
                         auth);
             case Registry.LookupResult.Unresolved(String reason) -> {
-                context.progress("Warning: image " + image.text()
+                context.progress("warning: image " + image.text()
                         + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
                 yield new ServiceRequestOptions(spec, auth);
             }
@@ -55,7 +55,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         try {
             return Registry.authFor(context, image);
         } catch (RemoteException e) {
-            context.progress("Warning: no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
+            context.progress("warning: no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
             return RegistryAuth.NONE;
         }
     }

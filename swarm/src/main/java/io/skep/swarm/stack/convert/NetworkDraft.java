@@ -17,12 +17,12 @@ final class NetworkDraft {
 
     private NetworkDraft() {}
 
-    static void fill(Mapping network, BlockDraft draft, StackModel stack) {
+    static void fill(String path, Mapping network, BlockDraft draft, StackModel stack) {
         network.text("driver").filter(driver -> !driver.equals("default")).ifPresent(driver -> {
             if (driver.equals("bridge")) {
                 stack.unsupportedKeys()
                         .report(
-                                "networks.driver",
+                                path + ".driver",
                                 "A bridge network is limited to one host. skep creates an overlay network instead.",
                                 network.keyRange("driver"));
             } else {
@@ -34,12 +34,12 @@ final class NetworkDraft {
         if (network.text("enable_ipv4").filter("false"::equals).isPresent()) {
             SourceRange location = network.keyRange("enable_ipv4");
             stack.unsupportedKeys()
-                    .report("networks.enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
+                    .report(path + ".enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
         }
         convertOptions(network, draft);
         draft.put("labels", stack.names().labels(network.get("labels")), "labels", network.range());
         ComposeService.nestedMapping(network, "ipam")
-                .ifPresent(ipam -> convertIpam(ipam, draft, stack.unsupportedKeys()));
+                .ifPresent(ipam -> convertIpam(path, ipam, draft, stack.unsupportedKeys()));
     }
 
     /**
@@ -60,7 +60,7 @@ final class NetworkDraft {
         });
     }
 
-    private static void convertIpam(Mapping ipam, BlockDraft draft, UnsupportedKeys unsupportedKeys) {
+    private static void convertIpam(String path, Mapping ipam, BlockDraft draft, UnsupportedKeys unsupportedKeys) {
         ipam.text("driver")
                 .filter(driver -> !driver.equals("default"))
                 .ifPresent(_ -> ComposeService.copyScalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
@@ -70,7 +70,7 @@ final class NetworkDraft {
         List<YamlNode> pools = ipam.get("config").map(YamlNode::items).orElse(List.of());
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {
-                unsupportedKeys.report("networks.ipam.config", pool, UNSUPPORTED_POOL_KEYS);
+                unsupportedKeys.report(path + ".ipam.config", pool, UNSUPPORTED_POOL_KEYS);
                 if (index == 0) {
                     convertPool(pool, draft);
                 } else {

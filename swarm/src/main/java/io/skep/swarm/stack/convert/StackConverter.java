@@ -76,7 +76,7 @@ public final class StackConverter {
         }
         BlockType block = NetworkType.block();
         BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.keyRange(), stack.unsupportedKeys());
-        NetworkDraft.fill(network, draft, stack);
+        NetworkDraft.fill("networks." + key, network, draft, stack);
         return Optional.of(toResource(block, stack.address("network", key, network), draft.build(), entry.keyRange()));
     }
 

@@ -119,7 +119,7 @@ class ImageTest {
         create(fleet, spec(NAME));
         assertThat(imageOf(fleet)).isEqualTo(NAME);
         assertThat(fleet.context.lines())
-                .anyMatch(line -> line.startsWith("Warning: image " + NAME + " could not be resolved to a digest"));
+                .anyMatch(line -> line.startsWith("warning: image " + NAME + " could not be resolved to a digest"));
     }
 
     @Test

@@ -96,12 +96,24 @@ public final class StateBlock {
             AllowedNames.check(fallback, KEY_ATTRIBUTES, Set.of(), evaluation);
             readKey(fallback).ifPresent(fallbacks::add);
         }
-        boolean enforced = block.body()
-                .attribute("enforced")
-                .flatMap(attribute -> evaluate(attribute))
-                .map(value -> value instanceof Bool(boolean enabled) && enabled)
-                .orElse(false);
+        boolean enforced =
+                block.body().attribute("enforced").flatMap(this::readEnforced).orElse(false);
         return new Encryption(readKey(block), fallbacks, enforced);
+    }
+
+    /** An invalid value is only a warning, because released versions accept it. */
+    private Optional<Boolean> readEnforced(AttributeSyntax attribute) {
+        Optional<Value> value = evaluate(attribute)
+                .map(OpaqueValues::reveal)
+                .filter(candidate -> !(candidate instanceof Nothing || candidate instanceof Value.Later));
+        Optional<Boolean> enforced = value.flatMap(Conversions::toBool).map(Bool::truth);
+        if (value.isPresent() && enforced.isEmpty()) {
+            evaluation.report(Diagnostic.warning(
+                    "Invalid attribute",
+                    "\"enforced\" must be true or false. Encryption is not enforced.",
+                    attribute.expression().range()));
+        }
+        return enforced;
     }
 
     private Optional<StateSettings.Key> readKey(Block block) {

@@ -25,6 +25,8 @@ import java.util.Set;
 public final class Policy {
 
     private static final Set<String> ATTRIBUTES = Set.of("description", "condition", "error_message", "enforcement");
+    private static final String ADVISORY = "advisory";
+    private static final String MANDATORY = "mandatory";
 
     private final Block block;
     private final EvaluationState evaluation;
@@ -97,11 +99,22 @@ public final class Policy {
     }
 
     private boolean isAdvisory(Scope planScope) {
-        return block.body()
-                .attribute("enforcement")
-                .flatMap(attribute -> evaluation.evaluate(attribute.expression(), planScope))
-                .flatMap(Conversions::toText)
-                .filter(text -> text.text().equals("advisory"))
-                .isPresent();
+        Optional<Expression> expression = block.body().attribute("enforcement").map(AttributeSyntax::expression);
+        if (expression.isEmpty()) {
+            return false;
+        }
+        String enforcement = evaluation
+                .evaluate(expression.get(), planScope)
+                .filter(value -> !(value instanceof Value.Nothing))
+                .map(value -> Conversions.toText(value).map(Value.Text::text).orElse(""))
+                .orElse(MANDATORY);
+        if (!enforcement.equals(ADVISORY) && !enforcement.equals(MANDATORY)) {
+            evaluation.report(Diagnostic.warning(
+                    "Invalid enforcement",
+                    "\"enforcement\" must be \"advisory\" or \"mandatory\". " + block.title()
+                            + " is treated as mandatory.",
+                    expression.get().range()));
+        }
+        return enforcement.equals(ADVISORY);
     }
 }

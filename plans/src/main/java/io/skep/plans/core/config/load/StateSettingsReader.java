@@ -17,6 +17,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
@@ -110,7 +111,11 @@ public final class StateSettingsReader {
         StateSettings stateSettings = new StateBlock(evaluation, Scope.of(Map.of("var", variables.root())))
                 .read(declarations.settings(), name.text(), workspace())
                 .withName(name);
-        diagnostics.list().stream().findFirst().ifPresent(StateSettingsReader::fail);
+        // Warnings are reported when the topology is evaluated.
+        diagnostics.list().stream()
+                .filter(each -> each.severity() == Severity.ERROR)
+                .findFirst()
+                .ifPresent(StateSettingsReader::fail);
         return stateSettings;
     }
 
