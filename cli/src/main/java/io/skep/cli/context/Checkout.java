@@ -8,7 +8,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
-import io.skep.plans.core.store.LocalizedStore;
+import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -61,7 +61,7 @@ public final class Checkout {
     }
 
     public StateStore localizing(StateStore store) {
-        return new LocalizedStore(store, this::localize);
+        return DecoratedStore.localized(store, this::localize);
     }
 
     /**

@@ -31,7 +31,7 @@ import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.StateStore;
-import io.skep.plans.core.store.UnlockedStore;
+import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -248,7 +248,7 @@ public final class CommandSession implements AutoCloseable {
 
     public StateStore store() {
         StateStore store = checkout.localizing(backend().store());
-        return options.lock().isLockEnabled() ? store : new UnlockedStore(store);
+        return options.lock().isLockEnabled() ? store : DecoratedStore.unlocked(store);
     }
 
     /** Rejects a plan that needs an SSH key that is not on this machine. */

@@ -3,6 +3,7 @@ package io.skep.drivers.machine;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -20,21 +21,13 @@ interface HostKeyScanner {
 
     private static String await(String address, int port, Duration timeout)
             throws RemoteException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (true) {
-            Optional<String> key =
-                    preferredKey(scan(List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address)));
-            if (key.isPresent()) {
-                return key.get();
-            }
-            if (System.nanoTime() > deadline) {
-                throw new RemoteException(
+        List<String> command = List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address);
+        return RetryPolicy.ofTimeout(timeout, Duration.ofSeconds(1))
+                .poll(() -> preferredKey(scan(command)))
+                .orElseThrow(() -> new RemoteException(
                         "No SSH server responded at " + address + ":" + port + " within " + timeout.toMinutes()
                                 + " minutes. Check that this computer can reach that port.",
-                        false);
-            }
-            Thread.sleep(1000);
-        }
+                        false));
     }
 
     /** Returns the key of the type that OpenSSH prefers from the output of ssh-keyscan. */

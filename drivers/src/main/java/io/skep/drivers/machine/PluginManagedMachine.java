@@ -8,16 +8,18 @@ import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /** Operations on a machine that a plugin created or started to create. */
 record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site site, MachineDirectory directory) {
 
-    private static final int TIMEOUT_SECONDS = 600;
+    private static final RetryPolicy POWER_POLLING = RetryPolicy.ofAttempts(601, Duration.ofSeconds(1));
 
     /** Returns the machine's current state. */
     Found observe() throws RemoteException, InterruptedException {
@@ -111,14 +113,11 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
 
     private void awaitState(Plugin plugin, Power desired, String timeoutMessage)
             throws RemoteException, InterruptedException {
-        for (int tries = 0; plugin.power() != desired; tries++) {
-            if (tries == TIMEOUT_SECONDS) {
-                throw new RemoteException(
-                        "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state "
-                                + plugin.power(),
-                        false);
-            }
-            Thread.sleep(1000);
+        if (!POWER_POLLING.await(() -> plugin.power() == desired)) {
+            throw new RemoteException(
+                    "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state "
+                            + plugin.power(),
+                    false);
         }
     }
 

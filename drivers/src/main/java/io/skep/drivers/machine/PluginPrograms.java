@@ -1,6 +1,8 @@
 package io.skep.drivers.machine;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.File;
 import java.io.IOException;
@@ -96,8 +98,9 @@ record PluginPrograms(String path) implements Plugins {
     }
 
     private static String awaitAddress(Process process, PluginOutput output) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
+        Backoff backoff =
+                RetryPolicy.ofTimeout(START_TIMEOUT, Duration.ofMillis(10)).start();
+        do {
             boolean alive = process.isAlive();
             List<String> lines = output.readNewLines();
             if (!lines.isEmpty() && !lines.getFirst().strip().matches(ADDRESS)) {
@@ -110,8 +113,7 @@ record PluginPrograms(String path) implements Plugins {
             if (!alive) {
                 throw new IOException("it exited immediately. Its last error output was: " + output.lastErrorLine());
             }
-            Thread.sleep(10);
-        }
+        } while (backoff.awaitNext());
         throw new IOException("it did not print its listen address within " + START_TIMEOUT.toSeconds() + " seconds");
     }
 

@@ -2,6 +2,7 @@ package io.skep.drivers.openstack;
 
 import io.skep.drivers.HostTag;
 import io.skep.drivers.openstack.OpenStackClient.Service;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.remote.RemoteException;
 import java.net.URLEncoder;
@@ -45,7 +46,7 @@ record NeutronPorts(OpenStackClient client) {
                 "network_id",
                 network,
                 "name",
-                OpenStackMetadata.nameOf(tag),
+                HostLabels.machineName(tag),
                 "description",
                 OpenStackMetadata.description(tag),
                 "security_groups",

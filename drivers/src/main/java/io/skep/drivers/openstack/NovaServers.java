@@ -3,6 +3,7 @@ package io.skep.drivers.openstack;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.openstack.OpenStackClient.Service;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
@@ -21,7 +22,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     /** Returns the server whose metadata identifies the host, even if it has been renamed. */
     Optional<NovaServer> find(HostTag tag) throws RemoteException, InterruptedException {
         Predicate<NovaServer> isHost = server -> server.metadata().identifies(tag);
-        Optional<NovaServer> byName = findByNamePrefix(OpenStackMetadata.nameOf(tag)).stream()
+        Optional<NovaServer> byName = findByNamePrefix(HostLabels.machineName(tag)).stream()
                 .filter(isHost)
                 .findFirst();
         return byName.isPresent() ? byName : listAll().stream().filter(isHost).findFirst();
@@ -29,7 +30,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
 
     /** Throws {@link ForeignHost} if another server has the host's name. */
     void rejectForeign(HostTag tag) throws RemoteException, InterruptedException {
-        String name = OpenStackMetadata.nameOf(tag);
+        String name = HostLabels.machineName(tag);
         for (NovaServer server : findByNamePrefix(name)) {
             if (server.name().equals(name) && !server.metadata().identifies(tag)) {
                 throw new ForeignHost("A server named " + name + " already exists, and "

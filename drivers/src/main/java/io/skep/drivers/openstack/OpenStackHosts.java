@@ -5,6 +5,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
@@ -61,7 +62,7 @@ final class OpenStackHosts {
             return Optional.of("its floating IP");
         }
         if (ports.find(tag).isPresent()) {
-            return Optional.of("its port " + OpenStackMetadata.nameOf(tag));
+            return Optional.of("its port " + HostLabels.machineName(tag));
         }
         boolean orphaned = groups.find(tag.owner()).isPresent()
                 && servers.find(tag.owner()).isEmpty();

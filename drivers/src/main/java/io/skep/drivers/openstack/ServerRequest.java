@@ -3,6 +3,7 @@ package io.skep.drivers.openstack;
 import io.skep.drivers.CloudInit;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.SshKey;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Values;
@@ -29,7 +30,7 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
         SshKey hostKey = SshKey.make(tag.name());
         TreeMap<String, Object> server = new TreeMap<>();
         JsonNode image = lookup.findImage(settings.image());
-        server.put("name", OpenStackMetadata.nameOf(tag));
+        server.put("name", HostLabels.machineName(tag));
         server.put("flavorRef", lookup.findFlavor(settings).path("id").asString(""));
         server.put("networks", List.of(Map.of("port", port)));
         server.put(

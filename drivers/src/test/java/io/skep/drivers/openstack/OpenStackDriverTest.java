@@ -9,6 +9,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.CapacityException;
@@ -81,7 +82,7 @@ class OpenStackDriverTest extends PoweredContract {
                         "id",
                         "other",
                         "name",
-                        OpenStackMetadata.nameOf(tag),
+                        HostLabels.machineName(tag),
                         "status",
                         "ACTIVE",
                         "metadata",

@@ -3,6 +3,8 @@ package io.skep.provision.ssh;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +48,8 @@ final class DetachedRun {
     CommandResult runToCompletion() throws RemoteException, InterruptedException {
         long deadline = System.nanoTime() + command.timeout().toNanos();
         start();
-        int polls = 0;
+        Backoff startPolls =
+                RetryPolicy.ofAttempts(MAX_START_POLLS + 1, POLL_INTERVAL).start();
         while (true) {
             String[] state = runScript(scripts.state()).stdout().strip().split(" ", 2);
             switch (state[0]) {
@@ -55,10 +58,9 @@ final class DetachedRun {
                 }
                 case "running" -> follow(state[1], deadline);
                 case "waiting" -> {
-                    if (++polls > MAX_START_POLLS) {
+                    if (!startPolls.awaitNext()) {
                         throw new RemoteException("a command did not start on " + host + ": " + command, true);
                     }
-                    Thread.sleep(POLL_INTERVAL);
                 }
                 case "broken" -> throw handleInterrupted();
                 default -> throw new RemoteException(host + " reported an unknown command state: " + state[0], false);

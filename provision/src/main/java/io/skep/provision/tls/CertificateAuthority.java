@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -122,6 +123,15 @@ public record CertificateAuthority(
     /** Returns all currently trusted CA certificates in PEM format. */
     public String bundle() {
         return Pem.encode(trusted());
+    }
+
+    /** Returns whether a PEM bundle holds exactly the trusted certificates, in any order. A malformed one does not. */
+    boolean matchesBundle(String pem) {
+        try {
+            return new HashSet<X509Certificate>(Pem.parseCertificates(pem)).equals(new HashSet<>(trusted()));
+        } catch (CertificateException e) {
+            return false;
+        }
     }
 
     /**

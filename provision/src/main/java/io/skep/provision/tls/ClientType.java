@@ -18,10 +18,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,19 +90,11 @@ public final class ClientType implements ResourceType {
                 new TreeSet<>(),
                 true);
         String status = check.status(pem, context.now());
-        boolean bundleCurrent = !files.isComplete() || bundleMatches(files.caBundle(), authority.get());
+        boolean bundleCurrent = !files.isComplete() || authority.get().matchesBundle(files.caBundle());
         return new Observed.Present(
                 observedValues(
                         target, status.equals(CertificateCheck.VALID) && !bundleCurrent ? CA_BUNDLE_DIFFERS : status),
                 Entries.NONE.with(CERTIFICATE, Values.text(pem)));
-    }
-
-    private static boolean bundleMatches(String pem, CertificateAuthority authority) {
-        try {
-            return new HashSet<X509Certificate>(Pem.parseCertificates(pem)).equals(new HashSet<>(authority.trusted()));
-        } catch (CertificateException e) {
-            return false;
-        }
     }
 
     /**

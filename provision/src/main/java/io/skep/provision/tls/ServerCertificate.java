@@ -9,7 +9,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -52,16 +51,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
             return certificate.isBlank() ? "missing" : "of another authority";
         }
         String status = status(authority.get(), certificate, context.now());
-        return status.equals(VALID) && !bundleMatches(bundle, authority.get()) ? CA_BUNDLE_DIFFERS : status;
-    }
-
-    private static boolean bundleMatches(String bundle, CertificateAuthority authority) {
-        try {
-            return new HashSet<X509Certificate>(Pem.parseCertificates(bundle))
-                    .equals(new HashSet<>(authority.trusted()));
-        } catch (CertificateException e) {
-            return false;
-        }
+        return status.equals(VALID) && !authority.get().matchesBundle(bundle) ? CA_BUNDLE_DIFFERS : status;
     }
 
     /** Returns the CA during apply, or throws a {@code UserError} if there is none. */

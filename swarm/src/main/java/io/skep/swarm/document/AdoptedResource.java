@@ -3,7 +3,6 @@ package io.skep.swarm.document;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,12 +17,5 @@ import java.util.List;
 public record AdoptedResource(Address address, Schema schema, Entries body, String id, List<String> unsupported) {
     public AdoptedResource {
         unsupported = List.copyOf(unsupported);
-    }
-
-    /** Returns a copy with additional unsupported settings. */
-    public AdoptedResource withUnsupported(List<String> additional) {
-        List<String> all = new ArrayList<>(unsupported);
-        all.addAll(additional);
-        return new AdoptedResource(address, schema, body, id, all);
     }
 }

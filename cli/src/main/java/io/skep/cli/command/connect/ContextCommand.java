@@ -1,10 +1,7 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.terminal.ExitCode;
-import java.util.concurrent.Callable;
+import io.skep.cli.session.ParentCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Groups the subcommands that manage Docker CLI contexts. */
 @Command(
@@ -12,14 +9,4 @@ import picocli.CommandLine.Spec;
         description = "Manage Docker contexts for engines with TLS.",
         footer = "  skep context create manager-1",
         subcommands = {ContextCreateCommand.class, ContextRmCommand.class})
-public final class ContextCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return ExitCode.FAILED.number();
-    }
-}
+public final class ContextCommand extends ParentCommand {}

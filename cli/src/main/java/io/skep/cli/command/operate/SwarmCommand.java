@@ -1,10 +1,7 @@
 package io.skep.cli.command.operate;
 
-import io.skep.cli.terminal.ExitCode;
-import java.util.concurrent.Callable;
+import io.skep.cli.session.ParentCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Groups the subcommands for backing up a swarm and for disaster recovery. */
 @Command(
@@ -18,14 +15,4 @@ import picocli.CommandLine.Spec;
             SwarmRecoverCommand.class,
             SwarmUnlockCommand.class
         })
-public final class SwarmCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return ExitCode.FAILED.number();
-    }
-}
+public final class SwarmCommand extends ParentCommand {}

@@ -1,10 +1,7 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.terminal.ExitCode;
-import java.util.concurrent.Callable;
+import io.skep.cli.session.ParentCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Groups the subcommands for the state lock. */
 @Command(
@@ -12,14 +9,4 @@ import picocli.CommandLine.Spec;
         description = "Inspect the lock on the state.",
         footer = "  skep lock show",
         subcommands = {LockShowCommand.class})
-public final class LockCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return ExitCode.FAILED.number();
-    }
-}
+public final class LockCommand extends ParentCommand {}

@@ -5,36 +5,24 @@ import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.VariableOptions;
 import io.skep.cli.context.Workspaces;
+import io.skep.cli.session.ParentCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements the workspace subcommands, which manage several clusters from one topology. */
 @Command(
         name = "workspace",
         description = {"Manage several clusters from one topology.", "Each workspace has a state of its own."},
         footer = "  skep workspace new staging")
-public final class WorkspaceCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return ExitCode.FAILED.number();
-    }
-
+public final class WorkspaceCommand extends ParentCommand {
     @Command(name = "show", description = "Show the name of the current workspace.", footer = "  skep workspace show")
     int show() {
         print(current().name());

@@ -2,6 +2,7 @@ package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -32,16 +34,10 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         }
         List<String> command =
                 List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
-        String lines = scan(command);
-        long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
-        while (lines.isEmpty() && System.nanoTime() < deadline) {
-            Thread.sleep(POLL_INTERVAL);
-            lines = scan(command);
-        }
-        if (lines.isEmpty()) {
-            throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port()
-                    + ". Check that the machine is running and that its SSH port is open.");
-        }
+        String lines = RetryPolicy.ofTimeout(BOOT_TIMEOUT, POLL_INTERVAL)
+                .poll(() -> Optional.of(scan(command)).filter(keys -> !keys.isEmpty()))
+                .orElseThrow(() -> MachineError.failed("no SSH server responds at " + access.address() + " port "
+                        + access.port() + ". Check that the machine is running and that its SSH port is open."));
         context.store().write(file(), lines + "\n");
     }
 

@@ -10,6 +10,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.retry.RetryPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -160,12 +161,8 @@ public final class MachineLifecycle {
     }
 
     private void await(BooleanSupplier condition, String failure) throws InterruptedException {
-        long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw MachineError.failed("Machine \"" + machine.name() + "\" " + failure);
-            }
-            Thread.sleep(POLL_INTERVAL);
+        if (!RetryPolicy.ofTimeout(BOOT_TIMEOUT, POLL_INTERVAL).await(condition::getAsBoolean)) {
+            throw MachineError.failed("Machine \"" + machine.name() + "\" " + failure);
         }
     }
 }

@@ -16,6 +16,7 @@ import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
@@ -247,16 +248,12 @@ record StoredPluginDriver(
 
     /** Waits for a power state, then saves the plugin's state. */
     private void await(Plugin plugin, Plugin.Power desired) throws RemoteException, InterruptedException {
-        long deadline = System.nanoTime() + POWER_TIMEOUT.toNanos();
-        while (plugin.power() != desired) {
-            if (System.nanoTime() > deadline) {
-                throw new RemoteException(
-                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after "
-                                + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: "
-                                + MachineState.of(plugin.power()),
-                        false);
-            }
-            Thread.sleep(POLL_INTERVAL);
+        if (!RetryPolicy.ofTimeout(POWER_TIMEOUT, POLL_INTERVAL).await(() -> plugin.power() == desired)) {
+            throw new RemoteException(
+                    "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after "
+                            + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: "
+                            + MachineState.of(plugin.power()),
+                    false);
         }
         save(plugin.config());
     }

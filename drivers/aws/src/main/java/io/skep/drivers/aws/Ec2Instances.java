@@ -2,6 +2,7 @@ package io.skep.drivers.aws;
 
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -42,12 +43,12 @@ record Ec2Instances(Ec2Region cloud) {
 
     /** Throws {@link ForeignHost} if another instance has the host's name. */
     void rejectForeign(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Instance> foreign = list(Ec2Tags.filter(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).stream()
+        Optional<Instance> foreign = list(Ec2Tags.filter(Ec2Tags.NAME, HostLabels.machineName(tag))).stream()
                 .filter(Ec2Instances::isLive)
                 .filter(Predicate.not(instance -> tagsOf(instance).identifies(tag)))
                 .findFirst();
         if (foreign.isPresent()) {
-            throw new ForeignHost("An instance named " + Ec2Tags.nameOf(tag) + " ("
+            throw new ForeignHost("An instance named " + HostLabels.machineName(tag) + " ("
                     + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and "
                     + tagsOf(foreign.get()).describeOwner()
                     + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");

@@ -4,6 +4,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.text.value.Value;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class AwsDriverTest extends PoweredContract {
                         .maxCount(1)
                         .tagSpecifications(TagSpecification.builder()
                                 .resourceType(ResourceType.INSTANCE)
-                                .tags(new Ec2Tags(Map.of(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).toSdk())
+                                .tags(new Ec2Tags(Map.of(Ec2Tags.NAME, HostLabels.machineName(tag))).toSdk())
                                 .build()));
         return foreignNow(tag);
     }
@@ -54,7 +55,8 @@ class AwsDriverTest extends PoweredContract {
     @Override
     protected Object foreignNow(HostTag tag) {
         return account.client()
-                .describeInstances(request -> request.filters(Ec2Tags.filter(Ec2Tags.NAME, Ec2Tags.nameOf(tag))))
+                .describeInstances(
+                        request -> request.filters(Ec2Tags.filter(Ec2Tags.NAME, HostLabels.machineName(tag))))
                 .reservations()
                 .toString();
     }

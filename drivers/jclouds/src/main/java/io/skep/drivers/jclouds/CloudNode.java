@@ -1,5 +1,6 @@
 package io.skep.drivers.jclouds;
 
+import io.skep.drivers.support.HostLabels;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,7 +17,8 @@ record CloudNode(
         State state,
         Map<String, String> metadata,
         Optional<String> publicAddress,
-        Optional<String> privateAddress) {
+        Optional<String> privateAddress)
+        implements HostLabels {
 
     /** The lifecycle state of a machine. */
     enum State {
@@ -26,7 +28,8 @@ record CloudNode(
         FAILED
     }
 
-    String metadataValue(String key) {
+    @Override
+    public String get(String key) {
         return metadata.getOrDefault(key, "");
     }
 }

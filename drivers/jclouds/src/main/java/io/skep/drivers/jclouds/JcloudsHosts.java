@@ -8,6 +8,7 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.SshKey;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
@@ -44,7 +45,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
     List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (CloudNode node : nodes.list()) {
-            JcloudsMetadata.readTag(node)
+            node.hostTag()
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
                     .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, node))));
         }
@@ -83,7 +84,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         for (CloudNode node : nodes.list()) {
-            if (JcloudsMetadata.matches(node, tag)) {
+            if (node.identifies(tag)) {
                 nodes.destroy(node.id());
             }
         }
@@ -101,21 +102,21 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
     }
 
     private boolean hasNoMachines(Ownership owner) throws RemoteException, InterruptedException {
-        return nodes.list().stream().noneMatch(node -> JcloudsMetadata.belongsTo(node, owner));
+        return nodes.list().stream().noneMatch(node -> node.belongsTo(owner));
     }
 
     private CloudNode createMachine(Site site, HostTag tag) throws RemoteException, InterruptedException {
         JcloudsSettings settings = new JcloudsSettings(site.settings());
         SshKey hostKey = SshKey.make(tag.name());
         TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.values(), "metadata"));
-        settings.storableSettings().forEach((name, text) -> metadata.put(JcloudsMetadata.SETTING_PREFIX + name, text));
-        metadata.putAll(JcloudsMetadata.of(tag));
-        metadata.put(JcloudsMetadata.HOST_KEY, hostKey.publicLine());
+        settings.storableSettings().forEach((name, text) -> metadata.put(HostLabels.SETTING_PREFIX + name, text));
+        metadata.putAll(HostLabels.of(tag));
+        metadata.put(HostLabels.HOST_KEY, hostKey.publicLine());
         CloudInit cloudInit = new CloudInit(
                 tag.name(), settings.user(), hostKey, loginKey(site).ensure());
         String userData = settings.text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
         try {
-            nodes.create(JcloudsMetadata.machineName(tag), metadata, userData, settings);
+            nodes.create(HostLabels.machineName(tag), metadata, userData, settings);
         } catch (RemoteException e) {
             // The machine may have been created even though the response was lost.
             if (!e.open() || findMachines(tag).isEmpty()) {
@@ -143,14 +144,13 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
      */
     private List<CloudNode> findMachines(HostTag tag) throws RemoteException, InterruptedException {
         List<CloudNode> allNodes = nodes.list();
-        List<CloudNode> matching = allNodes.stream()
-                .filter(node -> JcloudsMetadata.matches(node, tag))
-                .toList();
-        String name = JcloudsMetadata.machineName(tag);
+        List<CloudNode> matching =
+                allNodes.stream().filter(node -> node.identifies(tag)).toList();
+        String name = HostLabels.machineName(tag);
         for (CloudNode node : allNodes) {
-            if (node.name().equals(name) && !JcloudsMetadata.matches(node, tag)) {
+            if (node.name().equals(name) && !node.identifies(tag)) {
                 throw new ForeignHost("Machine " + name + " (" + node.id() + ") already exists, and "
-                        + JcloudsMetadata.describeOwner(node)
+                        + node.describeOwner()
                         + ". Delete it in the cloud's console, or rename this host.");
             }
         }
@@ -168,7 +168,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
                         22,
                         user,
                         Optional.of(loginKey(site).file().toAbsolutePath()),
-                        new HostTrust.PublicKey(node.metadataValue(JcloudsMetadata.HOST_KEY))));
+                        new HostTrust.PublicKey(node.get(HostLabels.HOST_KEY))));
         Optional<String> privateAddress =
                 node.publicAddress().isPresent() && endpoint.isPresent() ? node.privateAddress() : Optional.empty();
         return new Found(
@@ -178,8 +178,8 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
     private static Entries storedSettings(CloudNode node) {
         TreeMap<String, Value> settings = new TreeMap<>();
         node.metadata().forEach((key, text) -> {
-            if (key.startsWith(JcloudsMetadata.SETTING_PREFIX)) {
-                String name = key.substring(JcloudsMetadata.SETTING_PREFIX.length());
+            if (key.startsWith(HostLabels.SETTING_PREFIX)) {
+                String name = key.substring(HostLabels.SETTING_PREFIX.length());
                 settings.put(name, JcloudsSettings.parseStored(name, text));
             }
         });

@@ -8,6 +8,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.DriverContract;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
@@ -44,7 +45,7 @@ class JcloudsDriverTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        cloud.createUnmanaged(JcloudsMetadata.machineName(tag));
+        cloud.createUnmanaged(HostLabels.machineName(tag));
         return foreignNow(tag);
     }
 

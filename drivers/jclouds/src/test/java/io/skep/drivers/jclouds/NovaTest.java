@@ -7,6 +7,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.DriverContract;
 import io.skep.drivers.contract.ExampleRunner;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class NovaTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        nova.add(JcloudsMetadata.machineName(tag));
+        nova.add(HostLabels.machineName(tag));
         return foreignNow(tag);
     }
 

@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -9,16 +8,12 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /** The {@link PreflightContext} of one apply, backed by the refresh that precedes it. */
-record DefaultPreflightContext(RefreshView view, Redactor redactor) implements PreflightContext {
+record DefaultPreflightContext(RefreshView view, Redactor redactor)
+        implements PreflightContext, DelegatingApplyContext {
 
     @Override
     public int parallelism() {
@@ -63,46 +58,6 @@ record DefaultPreflightContext(RefreshView view, Redactor redactor) implements P
      */
     @Override
     public void progress(String line) {}
-
-    @Override
-    public void sleep(Duration duration) throws InterruptedException {
-        view.context().pace().pause(duration);
-    }
-
-    @Override
-    public Ownership ownership() {
-        return view.ownership();
-    }
-
-    @Override
-    public Path directory() {
-        return view.directory();
-    }
-
-    @Override
-    public Path dataDirectory() {
-        return view.dataDirectory();
-    }
-
-    @Override
-    public Instant now() {
-        return view.now();
-    }
-
-    @Override
-    public Observed observed(Address address) {
-        return view.observed(address);
-    }
-
-    @Override
-    public SortedMap<Address, Entries> outputs(String kind) {
-        return view.outputs(kind);
-    }
-
-    @Override
-    public Entries outputs(Address address) {
-        return view.outputs(address);
-    }
 
     @Override
     public Optional<RegistryCredentials> registryCredentials(String server)

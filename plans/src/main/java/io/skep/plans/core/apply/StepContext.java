@@ -1,7 +1,6 @@
 package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshView;
@@ -12,20 +11,15 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /** The {@link ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
 record StepContext(RefreshView view, Redactor redactor, String plannedStepId, Step step, Supplier<String> detachedId)
-        implements ApplyContext {
+        implements DelegatingApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */
     @Override
@@ -54,48 +48,8 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
     }
 
     @Override
-    public Instant now() {
-        return view.context().pace().now();
-    }
-
-    @Override
-    public void sleep(Duration duration) throws InterruptedException {
-        view.context().pace().pause(duration);
-    }
-
-    @Override
-    public Ownership ownership() {
-        return view.ownership();
-    }
-
-    @Override
-    public Path directory() {
-        return view.directory();
-    }
-
-    @Override
-    public Path dataDirectory() {
-        return view.dataDirectory();
-    }
-
-    @Override
-    public Observed observed(Address address) {
-        return view.observed(address);
-    }
-
-    @Override
-    public SortedMap<Address, Entries> outputs(String kind) {
-        return view.outputs(kind);
-    }
-
-    @Override
     public SortedSet<Address> findByOutput(String kind, String output, String text) {
         return view.findByOutput(kind, output, text);
-    }
-
-    @Override
-    public Entries outputs(Address address) {
-        return view.outputs(address);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.provision.ssh.transport;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 import java.util.Optional;
 import net.schmizz.sshj.common.SSHException;
@@ -38,7 +40,8 @@ public final class SshSessions {
 
     private SessionSlot open(boolean stream) throws RemoteException, InterruptedException {
         int connectionLosses = 0;
-        int refusals = 0;
+        Backoff refusals = RetryPolicy.ofAttempts(MAX_SESSION_RETRIES + 1, SESSION_RETRY_DELAY)
+                .start();
         while (true) {
             SshLink link = stream ? pool.acquireStreamSlot(RECONNECT_TIMEOUT) : acquireCommandSlot();
             Optional<Session> session = Optional.empty();
@@ -47,14 +50,13 @@ public final class SshSessions {
                 return new SessionSlot(link, session.get());
             } catch (OpenFailException e) {
                 // The server allows fewer sessions than assumed, so wait for one to end.
-                if (++refusals > MAX_SESSION_RETRIES) {
+                if (!refusals.awaitNext()) {
                     throw new RemoteException(
                             host + " refuses to open another SSH session (" + e.getMessage()
                                     + "). Increase MaxSessions in /etc/ssh/sshd_config on the host",
                             true,
                             e);
                 }
-                Thread.sleep(SESSION_RETRY_DELAY);
             } catch (SSHException | IllegalStateException e) {
                 // SSHJ throws IllegalStateException ("Not connected") if the connection was just lost.
                 link.close();

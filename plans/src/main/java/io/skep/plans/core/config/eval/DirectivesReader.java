@@ -35,9 +35,6 @@ import java.util.TreeMap;
  */
 final class DirectivesReader {
 
-    /** The types of the directive blocks that take no label. */
-    static final Set<String> UNLABELED_BLOCK_TYPES = Set.of("moved", "removed", "import");
-
     private final EvaluationState evaluation;
     private final AddressReader addressReader;
     private final Scope scope;

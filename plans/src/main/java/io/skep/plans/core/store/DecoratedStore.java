@@ -9,14 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * A state store that rewrites the local file paths in each loaded state for the current user. All other operations are
- * delegated unchanged.
- */
-public record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
+/** A state store that delegates to another, and may rewrite loaded states or skip the lock. */
+public record DecoratedStore(StateStore store, UnaryOperator<State> onLoad, boolean locks) implements StateStore {
+
+    /** Returns a store that rewrites the local file paths in each loaded state for the current user. */
+    public static StateStore localized(StateStore store, UnaryOperator<State> localize) {
+        return new DecoratedStore(store, localize, true);
+    }
+
+    /** Returns a store that never locks, for {@code -lock=false}. */
+    public static StateStore unlocked(StateStore store) {
+        return new DecoratedStore(store, UnaryOperator.identity(), false);
+    }
+
     @Override
     public Optional<State> load() {
-        return store.load().map(localize);
+        return store.load().map(onLoad);
     }
 
     @Override
@@ -41,6 +49,6 @@ public record LocalizedStore(StateStore store, UnaryOperator<State> localize) im
 
     @Override
     public StateLock lock(String operation, Duration timeout) throws InterruptedException {
-        return store.lock(operation, timeout);
+        return locks ? store.lock(operation, timeout) : () -> {};
     }
 }

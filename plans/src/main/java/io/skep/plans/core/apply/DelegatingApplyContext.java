@@ -1,0 +1,58 @@
+package io.skep.plans.core.apply;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.refresh.RefreshView;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SortedMap;
+
+/** An {@link ApplyContext} that takes its clock, directories, observations and outputs from a {@link RefreshView}. */
+interface DelegatingApplyContext extends ApplyContext {
+
+    RefreshView view();
+
+    @Override
+    default Instant now() {
+        return view().now();
+    }
+
+    @Override
+    default void sleep(Duration duration) throws InterruptedException {
+        view().context().pace().pause(duration);
+    }
+
+    @Override
+    default Ownership ownership() {
+        return view().ownership();
+    }
+
+    @Override
+    default Path directory() {
+        return view().directory();
+    }
+
+    @Override
+    default Path dataDirectory() {
+        return view().dataDirectory();
+    }
+
+    @Override
+    default Observed observed(Address address) {
+        return view().observed(address);
+    }
+
+    @Override
+    default SortedMap<Address, Entries> outputs(String kind) {
+        return view().outputs(kind);
+    }
+
+    @Override
+    default Entries outputs(Address address) {
+        return view().outputs(address);
+    }
+}
