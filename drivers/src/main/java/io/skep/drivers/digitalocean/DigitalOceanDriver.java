@@ -106,13 +106,14 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
                     + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with"
                     + " `skep apply -replace='" + tag.address() + "'`.");
         }
-        // The lock keeps a concurrent destroy of the last host from removing the shared resources in between.
+        // The lock keeps a concurrent destroy of the last host from removing the shared resources before this host's
+        // tag exists.
         synchronized (this) {
             loginKey(site).ensure();
             ensureTag(DropletTags.of(tag.owner()));
-            firewalls.ensure(tag.owner());
+            firewalls.ensureShared(tag.owner());
             ensureTag(DropletTags.of(tag));
-            firewalls.ensure(tag, settings.inboundRules());
+            firewalls.ensureForHost(tag, settings.inboundRules());
         }
         Droplet droplet = IdempotentCreate.findOrCreate(
                 () -> droplets.find(tag),
@@ -139,7 +140,8 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         for (Droplet droplet : droplets.findByTag(ownTag)) {
             droplets.delete(tag, droplet);
         }
-        // Lists have numbered pages, so a thread that reads one while another deletes from it can miss entries.
+        // The API paginates by page number, so a thread that reads a list while another deletes from it can miss
+        // entries.
         synchronized (this) {
             firewalls.remove(ownTag);
             for (String name : listTags()) {

@@ -20,12 +20,11 @@ record DropletFirewalls(DigitalOceanClient client) {
     private static final String NAME_PREFIX = "skep-";
     private static final List<String> ALL_ADDRESSES = List.of("0.0.0.0/0", "::/0");
 
-    void ensure(Ownership owner) throws RemoteException, InterruptedException {
+    void ensureShared(Ownership owner) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(owner);
         Map<String, Object> members = Map.of("tags", List.of(tag));
         Map<String, Object> anywhere = Map.of("addresses", ALL_ADDRESSES);
-        ensure(
-                Map.of(
+        createIfMissing(Map.of(
                         "name", firewallName(owner.topology()),
                         "tags", List.of(tag),
                         "inbound_rules",
@@ -42,10 +41,10 @@ record DropletFirewalls(DigitalOceanClient client) {
                 tag);
     }
 
-    void ensure(HostTag host, List<InboundRule> inboundRules) throws RemoteException, InterruptedException {
+    void ensureForHost(HostTag host, List<InboundRule> inboundRules) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(host);
         List<Map<String, Object>> rules = inboundRules.stream()
-                .map(each -> rule(each.protocol(), each.ports(), "sources", Map.of("addresses", each.sources())))
+                .map(inbound -> rule(inbound.protocol(), inbound.ports(), "sources", Map.of("addresses", inbound.sources())))
                 .toList();
         Map<String, Object> desired = Map.of(
                 "name",
@@ -58,11 +57,11 @@ record DropletFirewalls(DigitalOceanClient client) {
         if (existing.isPresent()) {
             client.put("/firewalls/" + existing.get().path("id").asString(""), desired);
         } else {
-            ensure(desired, tag);
+            createIfMissing(desired, tag);
         }
     }
 
-    private void ensure(Map<String, Object> desired, String tag) throws RemoteException, InterruptedException {
+    private void createIfMissing(Map<String, Object> desired, String tag) throws RemoteException, InterruptedException {
         IdempotentCreate.findOrCreate(
                 () -> find(tag), () -> client.post("/firewalls", desired).path("firewall"));
     }

@@ -92,7 +92,7 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
         try {
             return new Droplet(client.post("/droplets", request).path("droplet"));
         } catch (DigitalOceanApiException e) {
-            // DigitalOcean has no error code for this, so match the message.
+            // DigitalOcean has no error code for an exceeded Droplet limit, so match the message.
             if (e.apiMessage().contains(LIMIT_MESSAGE)) {
                 throw new CapacityException(new CapacityShortage(
                         settings.size(),

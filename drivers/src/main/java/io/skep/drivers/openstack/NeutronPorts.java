@@ -79,14 +79,14 @@ record NeutronPorts(OpenStackClient client) {
     }
 
     void removeFloatingIp(HostTag tag) throws RemoteException, InterruptedException {
-        remove(tag, "/floatingips", "floatingips");
+        removeByDescription(tag, "/floatingips", "floatingips");
     }
 
     void remove(HostTag tag) throws RemoteException, InterruptedException {
-        remove(tag, "/ports", "ports");
+        removeByDescription(tag, "/ports", "ports");
     }
 
-    private void remove(HostTag tag, String path, String field) throws RemoteException, InterruptedException {
+    private void removeByDescription(HostTag tag, String path, String field) throws RemoteException, InterruptedException {
         for (JsonNode resource : findByDescription(tag, path, field)) {
             client.delete(Service.NETWORK, path + "/" + resource.path("id").asString(""));
         }

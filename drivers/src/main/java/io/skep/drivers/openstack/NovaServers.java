@@ -39,7 +39,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
         }
     }
 
-    List<NovaServer> find(Ownership owner) throws RemoteException, InterruptedException {
+    List<NovaServer> findOwnedBy(Ownership owner) throws RemoteException, InterruptedException {
         return findByTopology(owner.topology()).stream()
                 .filter(server -> server.metadata().belongsTo(owner))
                 .toList();

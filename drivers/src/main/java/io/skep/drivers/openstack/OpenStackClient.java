@@ -122,7 +122,11 @@ final class OpenStackClient {
         return OpenStackResponses.parse(JSON, response, method + " " + path.replaceAll("\\?.*", ""));
     }
 
-    /** Returns the current session. Authenticates first if there is none or if it is the expired one. */
+    /**
+     * Returns the current session, authenticating first if there is none or if it equals {@code expired}.
+     *
+     * @param expired a session whose token the cloud has rejected, or null
+     */
     private synchronized Session session(@Nullable Session expired) throws RemoteException, InterruptedException {
         Session current = session;
         if (current == null || current.equals(expired)) {

@@ -34,7 +34,7 @@ final class OpenStackHosts {
     private final NeutronSecurityGroups groups;
 
     /**
-     * Creates the instance for one cloud.
+     * Creates an {@code OpenStackHosts} for one cloud.
      *
      * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted
      *     with the last host.
@@ -64,7 +64,7 @@ final class OpenStackHosts {
             return Optional.of("its port " + OpenStackMetadata.nameOf(tag));
         }
         boolean orphaned = groups.find(tag.owner()).isPresent()
-                && servers.find(tag.owner()).isEmpty();
+                && servers.findOwnedBy(tag.owner()).isEmpty();
         return orphaned ? Optional.of("the security group skep-" + tag.owner().topology()) : Optional.empty();
     }
 
@@ -163,7 +163,7 @@ final class OpenStackHosts {
         String network = lookup.findNetworkId(settings.text("network"));
         Optional<String> pool = settings.text("floating_pool");
         String port;
-        // The lock keeps a concurrent destroy of the last host from removing the group in between.
+        // The lock keeps a concurrent destroy of the last host from removing the group before this host's port uses it.
         synchronized (this) {
             loginKey(site).ensure();
             groupIds.add(groups.ensure(tag.owner()));
@@ -176,12 +176,12 @@ final class OpenStackHosts {
     }
 
     /**
-     * Opens the union of the ports in all hosts' settings. The hosts share one security group, because projects have a
-     * low quota for groups.
+     * Updates the shared security group to allow every port that any host's settings open. The hosts share one group
+     * because projects have a low quota for groups.
      */
     private synchronized void syncSecurityGroup(Ownership owner) throws RemoteException, InterruptedException {
         Set<OpenPorts> openPorts = new HashSet<>();
-        for (NovaServer server : servers.find(owner)) {
+        for (NovaServer server : servers.findOwnedBy(owner)) {
             openPorts.addAll(OpenPorts.decode(server.metadata().get(OpenStackMetadata.OPEN_PORTS)));
         }
         groups.syncRules(owner, openPorts);

@@ -16,7 +16,8 @@ final class OpenStackResponses {
     /**
      * Returns the JSON body of a successful response, and throws for an error response.
      *
-     * @param requestLine names the request in messages, as the API reference does and without its body
+     * @param requestLine identifies the request in error messages, such as {@code POST /servers}; never includes the
+     *     body
      */
     static JsonNode parse(JsonMapper json, HttpResponse<byte[]> response, String requestLine) throws RemoteException {
         JsonNode content = readJson(json, response);

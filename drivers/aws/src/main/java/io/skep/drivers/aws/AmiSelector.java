@@ -71,7 +71,7 @@ record AmiSelector(Ec2Region cloud) {
                 .map(ArchitectureType::toString)
                 .findFirst()
                 .orElseThrow(
-                        () -> new UserError("Instance type " + instanceType + " supports neither x86_64 nor arm64."));
+                        () -> new UserError("Instance type " + instanceType + " supports neither x86_64 nor arm64. Choose another instance_type."));
     }
 
     private static Filter filter(String name, String value) {

@@ -143,20 +143,20 @@ final class AwsSchema {
     }
 
     private static List<Attribute> accessAttributes() {
-        Type cidrs = new Type.ListOf(new Type.Text(), false);
+        Type stringList = new Type.ListOf(new Type.Text(), false);
         return List.of(
-                optional("ssh_from", cidrs, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
+                optional("ssh_from", stringList, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
                 optional(
                         "engine_from",
-                        cidrs,
+                        stringList,
                         "CIDR ranges that may connect to the engine's TLS port 2376. Default: none."),
                 optional(
                         "open_ports",
-                        cidrs,
+                        stringList,
                         "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
                 optional(
                                 "security_groups",
-                                cidrs,
+                                stringList,
                                 "IDs of existing security groups, used unchanged instead of the one that skep creates.")
                         .replacing(),
                 optional(

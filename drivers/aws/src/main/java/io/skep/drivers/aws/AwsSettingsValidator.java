@@ -34,7 +34,7 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         }
         Values.textMapOf(settings, "tags").keySet().stream()
                 .filter(tag -> tag.startsWith("aws:") || tag.startsWith("io.skep.") || tag.equals("Name"))
-                .forEach(tag -> problems.add("tags: \"" + tag + "\" is reserved for AWS or skep."));
+                .forEach(tag -> problems.add("tags: \"" + tag + "\" is reserved for AWS or skep. Use another key."));
         return problems;
     }
 
@@ -85,7 +85,7 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         }
         if (text("reached_by").equals("public")
                 && !Values.boolOf(settings, "public_address").orElse(true)) {
-            problems.add("reached_by = \"public\" requires a public address, but public_address = false.");
+            problems.add("reached_by = \"public\" requires a public address, but public_address = false. Remove one of the two settings.");
         }
     }
 
@@ -97,7 +97,7 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
                             bytes -> problems.add(setting + " must be a whole number of gibibytes, such as \"20g\"."));
         }
         if (isSet("disk_key") && !Values.boolOf(settings, "disk_encrypted").orElse(true)) {
-            problems.add("disk_key is set, but disk_encrypted = false.");
+            problems.add("disk_key is set, but disk_encrypted = false. Remove one of the two settings.");
         }
     }
 

@@ -40,7 +40,7 @@ final class Ec2Hosts {
         this.clients = clients;
     }
 
-    /** Returns an instance that uses the default AWS credential chain and opens one connection per request. */
+    /** Creates an {@code Ec2Hosts} that uses the default AWS credential chain and opens one connection per request. */
     static Ec2Hosts withDefaults() {
         return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
@@ -72,7 +72,7 @@ final class Ec2Hosts {
         List<Tagged> hosts = new ArrayList<>();
         for (String region : clients.listRegions()) {
             try {
-                hosts.addAll(listTagged(site, region));
+                hosts.addAll(listTaggedInRegion(site, region));
             } catch (RemoteException e) {
                 // Some organizations deny access to all but a few regions. That must not hide the hosts in the allowed
                 // ones.
@@ -82,7 +82,7 @@ final class Ec2Hosts {
         return hosts;
     }
 
-    private List<Tagged> listTagged(Site site, String region) throws RemoteException, InterruptedException {
+    private List<Tagged> listTaggedInRegion(Site site, String region) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty()))
                 .findByTopology(site.owner().topology())) {

@@ -38,8 +38,8 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                                 .toList())
                 .stream()
                 .min(Comparator.comparing(Subnet::availabilityZone)
-                        .thenComparing(each -> !each.defaultForAz())
-                        .thenComparing(each -> each.mapPublicIpOnLaunch() != settings.hasPublicAddress())
+                        .thenComparing(candidate -> !candidate.defaultForAz())
+                        .thenComparing(candidate -> candidate.mapPublicIpOnLaunch() != settings.hasPublicAddress())
                         .thenComparing(Subnet::subnetId))
                 .map(chosen -> new Ec2Placement(chosen.subnetId(), chosen.vpcId(), chosen.availabilityZone()))
                 .orElseThrow(() ->
@@ -47,8 +47,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                                 + String.join(
                                         " and ",
                                         filters.stream()
-                                                .map(each -> each.name() + " "
-                                                        + each.values().getFirst())
+                                                .map(filter -> filter.name() + " " + filter.values().getFirst())
                                                 .toList())
                                 + ". Choose another subnet or other zones."));
     }

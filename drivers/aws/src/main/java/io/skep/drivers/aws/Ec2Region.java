@@ -11,17 +11,19 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
- * EC2 in one region. Thread-safe. The SDK has already retried throttled and lost requests when a call fails.
+ * Sends requests to EC2 in one region and translates their errors. The SDK retries throttled and lost requests, so a
+ * failure here means that those retries are exhausted. Thread-safe.
  *
+ * @param region the region's name, such as {@code eu-central-1}
  * @param stateChange how to wait for an instance to start, stop or terminate
  * @param consistency how to wait for a change to become visible in EC2's eventually consistent API
  */
 record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, RetryPolicy consistency) {
 
-    /** Ten minutes. */
+    /** Waits up to ten minutes for an instance to change state. */
     static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(200, Duration.ofSeconds(3));
 
-    /** One minute. */
+    /** Waits up to one minute for a change to become visible. */
     static final RetryPolicy CONSISTENCY = RetryPolicy.ofAttempts(20, Duration.ofSeconds(3));
 
     /**

@@ -26,11 +26,10 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      * Creates the shared group and the host's group if they are missing, updates their rules, and returns their IDs.
      */
     List<String> ensure(HostTag tag, AwsSettings settings, String vpc) throws RemoteException, InterruptedException {
-        String sharedId =
-                ensure(vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
+        String sharedId = ensureGroup(vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
         syncRules(sharedId, IngressRule.forSwarmMembers(sharedId));
         Ec2Tags tags = Ec2Tags.of(tag);
-        String hostGroupId = ensure(
+        String hostGroupId = ensureGroup(
                 vpc, sharedName(tag.owner()) + "-" + sanitize(tag.name()), tags, "What a host lets in from outside");
         boolean sshFromVpc = settings.texts("ssh_from").isEmpty() && !settings.hasPublicAddress();
         syncRules(
@@ -82,7 +81,8 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      */
     void removeShared(Ownership owner) throws RemoteException, InterruptedException {
         for (SecurityGroup group : findShared(owner)) {
-            // Check before the request: the group that blocks the deletion may be gone by the time the error arrives.
+            // Check before the deletion, because a host's group that blocks it may be gone by the time the error
+            // arrives.
             boolean noHostGroupsLeft =
                     findOwnedBy(owner).size() == findShared(owner).size();
             try {
@@ -95,7 +95,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         }
     }
 
-    private String ensure(String vpc, String name, Ec2Tags tags, String description)
+    private String ensureGroup(String vpc, String name, Ec2Tags tags, String description)
             throws RemoteException, InterruptedException {
         Optional<String> existing = find(vpc, name, tags);
         if (existing.isPresent()) {

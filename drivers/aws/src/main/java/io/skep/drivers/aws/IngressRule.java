@@ -37,8 +37,9 @@ record IngressRule(IngressPorts ports, String source, String description) {
     /**
      * Returns the rules of a host's own group.
      *
-     * @param vpcRanges the CIDR blocks of the VPC, used for a host that is reachable only from there
-     * @param sharedGroupId the ID of the shared group, one of whose members may be the jump host
+     * @param vpcRanges the CIDR blocks of the VPC, from which SSH is allowed if the host has no public address and no
+     *     {@code ssh_from}
+     * @param sharedGroupId the ID of the shared group, from which SSH is allowed if another host is the jump host
      */
     static List<IngressRule> forHost(AwsSettings settings, List<String> vpcRanges, String sharedGroupId) {
         List<IngressRule> rules = new ArrayList<>();

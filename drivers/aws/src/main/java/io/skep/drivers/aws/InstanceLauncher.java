@@ -156,9 +156,7 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
                 extraParts.isEmpty() ? cloudInit.userData() : cloudInit.userData(extraParts.toArray(String[]::new));
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_USER_DATA_BYTES) {
-            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES
-                    + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length
-                    + " bytes.");
+            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length + " bytes. Shorten user_data.");
         }
         return Base64.getEncoder().encodeToString(bytes);
     }

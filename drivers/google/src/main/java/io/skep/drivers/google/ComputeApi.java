@@ -19,7 +19,10 @@ interface ComputeApi {
 
     String project();
 
-    /** Returns the instances in all zones that match the filter. An unreachable zone never causes a partial result. */
+    /**
+     * Returns the instances in all zones that match the filter. Fails instead of returning a partial result if a zone
+     * is unreachable.
+     */
     List<Instance> listInstances(String filter) throws RemoteException;
 
     Optional<Instance> findInstance(String zone, String name) throws RemoteException;
@@ -34,7 +37,7 @@ interface ComputeApi {
     Map<String, String> getGuestAttributes(Instance instance) throws RemoteException;
 
     /** Creates an instance. Returns false if its name is already in use. */
-    boolean insert(String zone, Instance instance) throws RemoteException;
+    boolean insertInstance(String zone, Instance instance) throws RemoteException;
 
     /** Stops a running instance. */
     void stop(Instance instance) throws RemoteException;
@@ -42,18 +45,18 @@ interface ComputeApi {
     /** Starts a stopped instance, or resumes a suspended one. */
     void start(Instance instance) throws RemoteException;
 
-    void update(Instance instance, Metadata metadata) throws RemoteException;
+    void setMetadata(Instance instance, Metadata metadata) throws RemoteException;
 
-    void update(Instance instance, Tags tags) throws RemoteException;
+    void setTags(Instance instance, Tags tags) throws RemoteException;
 
-    void update(Instance instance, Map<String, String> labels) throws RemoteException;
+    void setLabels(Instance instance, Map<String, String> labels) throws RemoteException;
 
     /** Deletes an instance and its disks. Succeeds if the instance no longer exists. */
-    void delete(Instance instance) throws RemoteException;
+    void deleteInstance(Instance instance) throws RemoteException;
 
     /** Creates a firewall rule. An existing rule with the same name is left unchanged. */
-    void insert(Firewall rule) throws RemoteException;
+    void insertFirewall(Firewall rule) throws RemoteException;
 
     /** Deletes a firewall rule. Succeeds if the rule no longer exists. */
-    void delete(Firewall rule) throws RemoteException;
+    void deleteFirewall(Firewall rule) throws RemoteException;
 }

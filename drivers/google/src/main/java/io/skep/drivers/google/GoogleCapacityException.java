@@ -22,8 +22,8 @@ final class GoogleCapacityException extends RemoteException {
     }
 
     /**
-     * Describes this failure for a caller that requested a machine. A quota error is reported for the region, and a
-     * lack of capacity for the zone.
+     * Returns the shortage that this failure reports for a machine type. A quota applies to the zone's region, whereas
+     * capacity is specific to the zone.
      */
     CapacityShortage toShortage(String project, String zone, String machineType) {
         return GoogleErrors.QUOTA_REASONS.contains(errorCode)

@@ -129,14 +129,16 @@ final class GoogleHosts {
         TopologyInstances instances = topologyInstances(site);
         Optional<Instance> instance = instances.findInstance(tag);
         if (instance.isPresent()) {
-            instances.api().delete(instance.get());
+            instances.api().deleteInstance(instance.get());
         }
         cleanUp(instances, site, new GoogleSettings(site.settings()).managesFirewall());
     }
 
     /**
-     * Deletes what no host needs any longer: unused firewall rules and, after the last instance, the SSH key. Rules are
-     * skipped unless requested, because a user who has skep create none may not have permission to list them.
+     * Deletes what no host needs any longer: unused firewall rules and, after the last instance, the SSH key.
+     *
+     * @param includeRules whether to look for unused rules. With {@code firewall = false}, the credentials may not have
+     *     permission to list them.
      */
     private void cleanUp(TopologyInstances instances, Site site, boolean includeRules)
             throws RemoteException, InterruptedException {
@@ -144,7 +146,7 @@ final class GoogleHosts {
         writeLock.lockInterruptibly();
         try {
             for (Firewall rule : includeRules ? instances.listUnusedRules() : List.<Firewall>of()) {
-                instances.api().delete(rule);
+                instances.api().deleteFirewall(rule);
             }
             if (instances.listInstances().isEmpty()) {
                 new LoginKey(site, DRIVER).remove();

@@ -60,7 +60,7 @@ final class GoogleLabels {
 
     /** Reads the host tag from an instance's metadata. Returns empty if a key is missing or a value is invalid. */
     static Optional<HostTag> readTag(Instance instance) {
-        Map<String, String> entries = metadata(instance);
+        Map<String, String> entries = readMetadata(instance);
         if (!entries.keySet().containsAll(REQUIRED_KEYS)) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ final class GoogleLabels {
         }
     }
 
-    static Map<String, String> metadata(Instance instance) {
+    static Map<String, String> readMetadata(Instance instance) {
         TreeMap<String, String> entries = new TreeMap<>();
         for (Items item : instance.getMetadata().getItemsList()) {
             entries.put(item.getKey(), item.getValue());

@@ -82,7 +82,7 @@ final class GoogleSettingsValidator {
             }
         }
         if (Values.boolOf(settings, "private_only").orElse(false) && isSet("external_address")) {
-            problems.add("external_address cannot be set on a private_only host.");
+            problems.add("external_address cannot be set on a private_only host. Remove one of the two settings.");
         }
     }
 

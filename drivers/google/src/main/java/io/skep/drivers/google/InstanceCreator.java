@@ -64,7 +64,7 @@ final class InstanceCreator {
             instances.rejectForeignInstance(tag, zone);
         }
         instances.ensureRules(FirewallRules.of(tag.owner(), settings));
-        Instance instance = existing.isPresent() ? existing.get() : create(zone);
+        Instance instance = existing.isPresent() ? existing.get() : insertInstance(zone);
         if (STOPPED_STATUSES.contains(instance.getStatus())) {
             instances.api().start(instance);
         }
@@ -109,20 +109,17 @@ final class InstanceCreator {
         if (!desired.equals(current)) {
             instances
                     .api()
-                    .update(
-                            instance,
-                            desired.toApiMetadata(instance.getMetadata().getFingerprint()));
+                    .setMetadata(instance, desired.toApiMetadata(instance.getMetadata().getFingerprint()));
         }
     }
 
-    private Instance create(String zone) throws RemoteException, InterruptedException {
+    private Instance insertInstance(String zone) throws RemoteException, InterruptedException {
         site.say("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
         SshKey hostKey = SshKey.make(tag.name());
         InstanceMetadata metadata = permanentMetadata(hostKey.publicLine());
         boolean created = instances
                 .api()
-                .insert(
-                        zone,
+                .insertInstance(zone,
                         new InstanceRequest(tag, settings, zone)
                                 .build(
                                         metadata.withStartupScript(StartupScript.render(settings.user(), hostKey)),
@@ -202,9 +199,7 @@ final class InstanceCreator {
         }
         instances
                 .api()
-                .update(
-                        instance,
-                        Tags.newBuilder()
+                .setTags(instance, Tags.newBuilder()
                                 .addAllItems(desired)
                                 .setFingerprint(instance.getTags().getFingerprint())
                                 .build());
@@ -217,7 +212,7 @@ final class InstanceCreator {
                         Values.textMapOf(previousSettings(instance), "labels").keySet());
         desired.putAll(InstanceRequest.labels(tag, settings));
         if (!desired.equals(instance.getLabelsMap())) {
-            instances.api().update(instance, desired);
+            instances.api().setLabels(instance, desired);
         }
     }
 

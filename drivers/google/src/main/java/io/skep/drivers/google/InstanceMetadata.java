@@ -29,7 +29,7 @@ record InstanceMetadata(Map<String, String> entries) {
     private static final String GUEST_ATTRIBUTES = "enable-guest-attributes";
 
     static InstanceMetadata of(Instance instance) {
-        return new InstanceMetadata(GoogleLabels.metadata(instance));
+        return new InstanceMetadata(GoogleLabels.readMetadata(instance));
     }
 
     /** Returns the metadata that a host keeps for its whole lifetime. */

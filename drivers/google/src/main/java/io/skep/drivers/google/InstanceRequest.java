@@ -51,8 +51,8 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
     }
 
     /**
-     * Returns the custom hostname, if the host's name is valid in one. Google's guest agent uses the part before the
-     * first dot, so the machine is named after the host instead of the instance.
+     * Returns the custom hostname, or empty if the host's name is not a valid DNS label. Google's guest agent uses the
+     * part before the first dot, so the operating system gets the host's name instead of the instance's.
      */
     private Optional<String> hostname() {
         return tag.name().matches("[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?")

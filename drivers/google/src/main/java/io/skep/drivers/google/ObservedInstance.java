@@ -25,7 +25,7 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
             throws RemoteException {
         Entries storedSettings =
                 SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
-        // A user who has skep create no firewall rules may not have permission to list them.
+        // With firewall = false, the credentials may not have permission to list firewall rules.
         List<Firewall> rules = new GoogleSettings(storedSettings).managesFirewall() ? instances.listRules() : List.of();
         return new ObservedInstance(site, tag, instance, storedSettings, rules);
     }

@@ -84,7 +84,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public boolean insert(String zone, Instance instance) throws RemoteException {
+    public boolean insertInstance(String zone, Instance instance) throws RemoteException {
         try {
             return requests.create(
                     "Creating instance " + instance.getName() + " in " + zone,
@@ -143,7 +143,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public void update(Instance instance, Metadata metadata) throws RemoteException {
+    public void setMetadata(Instance instance, Metadata metadata) throws RemoteException {
         requests.execute(
                 "Updating the metadata of instance " + instance.getName(),
                 requestId -> instances
@@ -158,7 +158,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public void update(Instance instance, Tags tags) throws RemoteException {
+    public void setTags(Instance instance, Tags tags) throws RemoteException {
         requests.execute(
                 "Updating the network tags of instance " + instance.getName(),
                 requestId -> instances
@@ -173,7 +173,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public void update(Instance instance, Map<String, String> labels) throws RemoteException {
+    public void setLabels(Instance instance, Map<String, String> labels) throws RemoteException {
         requests.execute(
                 "Updating the labels of instance " + instance.getName(),
                 requestId -> instances
@@ -190,7 +190,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public void delete(Instance instance) throws RemoteException {
+    public void deleteInstance(Instance instance) throws RemoteException {
         requests.delete(
                 "Deleting instance " + instance.getName(),
                 requestId -> instances
@@ -204,7 +204,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public void insert(Firewall rule) throws RemoteException {
+    public void insertFirewall(Firewall rule) throws RemoteException {
         requests.create(
                 "Creating firewall rule " + rule.getName(),
                 requestId -> firewallsClient
@@ -217,7 +217,7 @@ record SdkComputeApi(
     }
 
     @Override
-    public void delete(Firewall rule) throws RemoteException {
+    public void deleteFirewall(Firewall rule) throws RemoteException {
         requests.delete(
                 "Deleting firewall rule " + rule.getName(),
                 requestId -> firewallsClient

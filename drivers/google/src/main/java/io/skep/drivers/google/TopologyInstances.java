@@ -87,7 +87,7 @@ record TopologyInstances(ComputeApi api, Ownership owner) {
         listRules().forEach(rule -> existingNames.add(rule.getName()));
         for (Firewall rule : required) {
             if (!existingNames.contains(rule.getName())) {
-                api.insert(rule);
+                api.insertFirewall(rule);
             }
         }
     }

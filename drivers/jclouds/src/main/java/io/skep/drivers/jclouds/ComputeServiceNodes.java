@@ -51,8 +51,8 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                     .filter(node -> node.getStatus() != NodeMetadata.Status.TERMINATED)
                     .map(ComputeServiceNodes::toCloudNode)
                     .toList();
-            // jclouds turns a 404 into an empty list. Every cloud has hardware profiles, so use them to detect that
-            // case.
+            // jclouds turns a 404 into an empty list. Every cloud has hardware profiles, so if there are none either,
+            // the endpoint is wrong.
             if (nodes.isEmpty() && service.listHardwareProfiles().isEmpty()) {
                 throw new RemoteException(
                         "Provider " + provider.id()
@@ -133,7 +133,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                                 && pattern.matcher(candidate.getName()).matches()))
                 .max(Comparator.comparing(
                         candidate -> Optional.ofNullable(candidate.getName()).orElse("")))
-                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + selector + "\"."));
+                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + selector + "\". Check the " + kind + " setting."));
     }
 
     @Override

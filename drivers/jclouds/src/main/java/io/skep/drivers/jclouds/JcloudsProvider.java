@@ -19,15 +19,15 @@ enum JcloudsProvider {
     RACKSPACE("rackspace-cloudservers-us", "OS_USERNAME", "OS_API_KEY", "");
 
     private final String id;
-    private final String identity;
-    private final String credential;
-    private final String endpoint;
+    private final String identityVariable;
+    private final String credentialVariable;
+    private final String endpointVariable;
 
-    JcloudsProvider(String id, String identity, String credential, String endpoint) {
+    JcloudsProvider(String id, String identityVariable, String credentialVariable, String endpointVariable) {
         this.id = id;
-        this.identity = identity;
-        this.credential = credential;
-        this.endpoint = endpoint;
+        this.identityVariable = identityVariable;
+        this.credentialVariable = credentialVariable;
+        this.endpointVariable = endpointVariable;
     }
 
     /** Maps jclouds properties to the environment variables that supply their values. */
@@ -65,24 +65,24 @@ enum JcloudsProvider {
     /** Returns whether the environment sets every variable that this provider's credentials require. */
     boolean hasCredentials(Map<String, String> environment) {
         List<String> variables = new ArrayList<>(propertyVariables().values());
-        variables.addAll(List.of(identity, credential, endpoint));
+        variables.addAll(List.of(identityVariable, credentialVariable, endpointVariable));
         variables.removeIf(variable -> variable.isEmpty() || variable.equals("OS_PROJECT_DOMAIN_NAME"));
         return variables.stream()
                 .noneMatch(variable -> environment.getOrDefault(variable, "").isBlank());
     }
 
     String identity(Map<String, String> environment) {
-        String name = requireVariable(environment, identity);
+        String name = requireVariable(environment, identityVariable);
         return this == OPENSTACK ? environment.getOrDefault("OS_USER_DOMAIN_NAME", "Default") + ":" + name : name;
     }
 
     String credential(Map<String, String> environment) {
-        return requireVariable(environment, credential);
+        return requireVariable(environment, credentialVariable);
     }
 
     /** Returns the API endpoint from the environment, or empty if jclouds has a built-in endpoint for this provider. */
     Optional<String> endpoint(Map<String, String> environment) {
-        return endpoint.isEmpty() ? Optional.empty() : Optional.of(requireVariable(environment, endpoint));
+        return endpointVariable.isEmpty() ? Optional.empty() : Optional.of(requireVariable(environment, endpointVariable));
     }
 
     Properties properties(Map<String, String> environment) {
