@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * Handles unquoted numbers in YAML files. YAML does not require quotes around strings, so {@code 20.10} or {@code 0027}
- * is treated as a string where a string is expected.
+ * keeps its spelling and is read as a string wherever the schema expects a string.
  */
 public final class BareNumbers {
 

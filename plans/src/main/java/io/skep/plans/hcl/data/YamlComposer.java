@@ -17,8 +17,9 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /**
- * Builds a tree with source positions from a YAML file. This class resolves aliases and limits depth and size. A subclass defines a
- * dialect: its nodes, scalars, tags and merge keys.
+ * Builds a tree with source positions from a YAML file. This class resolves aliases and limits depth and size. A
+ * subclass defines one file format, such as a topology or a Compose file: how its nodes, scalars, tags and merge keys
+ * are read.
  *
  * @param <T> the type of a node
  */
@@ -50,7 +51,11 @@ public abstract class YamlComposer<T> {
     private int size;
     private int aliasedValueCount;
 
-    /** Creates a composer whose messages refer to the file by its {@code format}, such as "Compose". */
+    /**
+     * Creates a composer for one file.
+     *
+     * @param format the name of the file format to use in messages, such as "Compose"
+     */
     protected YamlComposer(SourceFile source, Diagnostics diagnostics, String format, int maxDepth) {
         this.events = YamlInput.events(source.name(), source.text()).iterator();
         this.diagnostics = diagnostics;

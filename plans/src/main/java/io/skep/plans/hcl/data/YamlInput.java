@@ -21,13 +21,16 @@ import org.snakeyaml.engine.v2.schema.Schema;
 import org.snakeyaml.engine.v2.tokens.ScalarToken;
 import org.snakeyaml.engine.v2.tokens.Token;
 
-/** The only place that configures and calls the YAML parser. Invalid input throws the parser's exceptions. */
+/**
+ * Configures and calls the YAML parser (SnakeYAML Engine); no other class does. Its methods throw the parser's
+ * exceptions for invalid input.
+ */
 public final class YamlInput {
 
     /** The deepest nesting that {@link #load} and {@link #compose} accept. */
     public static final int MAX_DEPTH = DataLimits.MAX_DEPTH;
 
-    /** A document is nested more than {@link #MAX_DEPTH} levels deep. */
+    /** Thrown when a document is nested more than {@link #MAX_DEPTH} levels deep. */
     public static final class NestingTooDeepException extends YamlEngineException {
         private static final long serialVersionUID = 1;
 
@@ -45,7 +48,10 @@ public final class YamlInput {
 
     private static final int MAX_ALIASES = 1000;
 
-    /** The parser copies a token once per buffer that it spans, so a small buffer makes long values quadratic. */
+    /**
+     * The upper limit of the parser's buffer, which is otherwise as large as the text. The parser copies a token once
+     * per buffer that it spans, so with a small buffer a long value would take quadratic time.
+     */
     private static final int MAX_BUFFER = 1 << 20;
 
     private static final int MAX_TOKENS = 6 * DataLimits.MAX_VALUES;
@@ -53,12 +59,17 @@ public final class YamlInput {
 
     private YamlInput() {}
 
-    /** Returns the events of a text, with marks. Iterating throws the parser's exceptions. */
+    /**
+     * Returns the parser's events for a text, each with its source position. Iterating throws the parser's exceptions.
+     */
     static Iterable<Event> events(String name, String text) {
         return new Parse(settings(name, text).build()).parseString(withoutSeparatingTabs(text));
     }
 
-    /** Reads one document into maps, lists and the scalars of a schema. Duplicate keys are an error. */
+    /**
+     * Reads one document into maps, lists and scalars. The YAML schema determines the types of the scalars. Duplicate
+     * keys are an error.
+     */
     public static @Nullable Object load(String text, Schema schema) {
         LoadSettings settings = settings("", text)
                 .setSchema(schema)
@@ -69,7 +80,10 @@ public final class YamlInput {
         return new Load(settings).loadFromString(prepare(text));
     }
 
-    /** Reads one document into nodes, keeping tags and positions. Aliases share their node, so the caller must not expand them. */
+    /**
+     * Reads one document into nodes, keeping tags and positions. An alias yields the same node object as its anchor.
+     * The number of aliases is not limited, so the caller must not copy the node for each alias.
+     */
     public static Optional<Node> compose(String text) {
         LoadSettings settings = settings("", text)
                 .setMaxAliasesForCollections(Integer.MAX_VALUE)
@@ -77,12 +91,15 @@ public final class YamlInput {
         return new Compose(settings).composeString(prepare(text));
     }
 
-    /** Returns the line of a mark, starting at 1. */
+    /** Returns the 1-based line number of a parser position, or 1 if there is no position. */
     public static int line(Optional<Mark> mark) {
         return mark.map(found -> found.getLine() + 1).orElse(1);
     }
 
-    /** Returns the text to parse. The parser's composer recurses, so the depth is checked first. */
+    /**
+     * Checks the nesting depth and returns the text with tabs between tokens replaced. The depth is checked before
+     * parsing because the parser builds its tree recursively.
+     */
     private static String prepare(String text) {
         String prepared = withoutSeparatingTabs(text);
         int depth = 0;
@@ -126,7 +143,8 @@ public final class YamlInput {
                     default -> 0;
                 };
                 if (depth > DataLimits.MAX_DEPTH || count > MAX_TOKENS) {
-                    // The text exceeds the reader's limits. Stop scanning so that the reader can reject it quickly.
+                    // The text exceeds the depth or size limit and will be rejected when it is parsed, so stop scanning
+                    // here.
                     text.getChars(start, text.length(), result, start);
                     break;
                 }

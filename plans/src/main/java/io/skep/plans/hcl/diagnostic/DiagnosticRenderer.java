@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Renders diagnostics for a terminal: the heading, the location, the source line with the subject underlined, the
+ * Renders diagnostics for a terminal: the heading, the location, the source line with the problem underlined, the
  * values involved, the detail and the hint. The detail and hint are wrapped at the given width; source lines are never
  * wrapped.
  */

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Gives {@link DiagnosticRenderer} access to the source files that diagnostics refer to. */
 public interface Sources {
-    /** Contains no files, so diagnostics are rendered without source lines. */
+    /** An instance without files, with which diagnostics are rendered without source lines. */
     Sources NONE = new Sources() {
         @Override
         public Optional<SourceFile> file(String name) {

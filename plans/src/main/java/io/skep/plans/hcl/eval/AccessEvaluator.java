@@ -58,7 +58,7 @@ final class AccessEvaluator {
                 scope,
                 List.of(source),
                 Depth.SHALLOW,
-                operands -> evaluateAttribute(operands.getFirst(), access, scope));
+                operands -> readAttribute(operands.getFirst(), access, scope));
     }
 
     Value evaluateIndex(GetIndex access, Scope scope) {
@@ -73,7 +73,10 @@ final class AccessEvaluator {
                 operands -> Indexing.element(operands.get(0), operands.get(1)));
     }
 
-    /** Evaluates the source of an attribute or index access. A group member is passed the key that will be read. */
+    /**
+     * Evaluates the part before the dot or bracket of an attribute or index access. If that part is a member of a
+     * {@link Root.Group}, such as {@code host.web}, the group is also given the key that will be read from the member.
+     */
     private Value evaluateSource(Expression source, Scope scope, Value element) {
         if (source instanceof GetAttribute access
                 && access.source() instanceof Variable(String name, SourceRange range)
@@ -88,7 +91,7 @@ final class AccessEvaluator {
                 .orElseThrow(() -> missingMember(group, access.name(), access, scope));
     }
 
-    private static Value evaluateAttribute(Value source, GetAttribute access, Scope scope) {
+    private static Value readAttribute(Value source, GetAttribute access, Scope scope) {
         if (source instanceof Entries entries) {
             if (entries.entries().containsKey(access.name())) {
                 return entries.get(access.name());

@@ -19,10 +19,13 @@ final class Arithmetic {
     /** The precision of a non-terminating quotient. */
     private static final MathContext QUOTIENT_PRECISION = new MathContext(100, RoundingMode.HALF_EVEN);
 
-    /** The leading digits of a result that are unaffected by the rounding error of a quotient. */
+    /** The number of leading digits of a result that the rounding error of a quotient cannot affect. */
     private static final MathContext RELIABLE_PRECISION = new MathContext(85, RoundingMode.HALF_EVEN);
 
-    /** A result is treated as exact if its reliable digits, without trailing zeros, number at most this many. */
+    /**
+     * A result is treated as exact if it has at most this many significant digits after it is rounded to {@link
+     * #RELIABLE_PRECISION} and its trailing zeros are removed.
+     */
     private static final int MAX_EXACT_DIGITS = 70;
 
     private Arithmetic() {}

@@ -19,11 +19,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Builds the {@link Source} of a value: the text of its expression and the values it reads from its scope, reduced to
- * the members that the text refers to.
+ * Builds the {@link Source} from which an unknown or sensitive value is recomputed later. A source consists of the text
+ * of the expression and its captured values: the values that it reads from its scope, reduced to the members that the
+ * text refers to.
  *
- * <p>The result of a call that reads a file is captured under the text of the call, so that a saved plan does not
- * depend on other files. Values passed to {@code sensitive} are captured as secrets.
+ * <p>The result of a call that reads a file is captured with the text of the call as its key, so that a saved plan does
+ * not depend on other files. Values passed to {@code sensitive} are captured as secrets.
  */
 final class Captures {
 
@@ -40,15 +41,15 @@ final class Captures {
         Captures captures = new Captures(evaluator, scope);
         ReferenceFinder finder = ReferenceFinder.scan(node);
         finder.references().forEach(captures::capture);
-        finder.fileReadingCalls().forEach(captures::capture);
+        finder.fileReadingCalls().forEach(captures::captureCall);
         return new Source(ExpressionPrinter.print(node), captures.captured.toEntries());
     }
 
     /**
-     * Captures the result of a call under its text. If an argument is unknown or sensitive, captures the references in
-     * the arguments instead.
+     * Captures the result of a file-reading call, with the text of the call as its key. If an argument is unknown or
+     * sensitive, captures the references in the arguments instead.
      */
-    private void capture(FunctionCall call) {
+    private void captureCall(FunctionCall call) {
         try {
             boolean isPlain = call.arguments().stream()
                     .map(argument -> evaluator.evaluateOrThrow(argument, scope))
@@ -61,8 +62,8 @@ final class Captures {
                         .forEach(argument -> ReferenceFinder.findAll(argument).forEach(this::capture));
             }
         } catch (EvaluationFailure _) {
-            // Nothing to capture: the call is inside try or can, or in a branch that is not taken, and will be again on
-            // reevaluation.
+            // Capture nothing. The call is inside try or can, or in a branch that is not taken, so its failure does not
+            // matter on reevaluation either.
         }
     }
 
@@ -126,7 +127,10 @@ final class Captures {
         }
     }
 
-    /** Returns the source of a local value that becomes sensitive. Nothing in it may be captured in plain text. */
+    /**
+     * Returns the source for a local value that is passed to {@code sensitive}. Its references are captured as if they
+     * were also inside that call, so that none is stored in plain text.
+     */
     private Source sensitiveSource(Root.Definition definition) {
         Captures inner = new Captures(evaluator, definition.scope());
         for (Reference reference : ReferenceFinder.findAll(definition.expression())) {

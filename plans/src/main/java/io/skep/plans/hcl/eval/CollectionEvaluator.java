@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates list and object constructors, for expressions and splats. An unknown element does not make the whole
+ * Evaluates list and object constructors, for-expressions and splats. An unknown element does not make the whole
  * collection unknown.
  */
 final class CollectionEvaluator {
@@ -156,7 +156,10 @@ final class CollectionEvaluator {
         return value;
     }
 
-    /** Evaluates the condition of a for expression, which must be known. A sensitive result stays wrapped. */
+    /**
+     * Evaluates the condition of a for-expression, which must be known. If the condition is sensitive, returns it as a
+     * {@link Secret}.
+     */
     private Value evaluateCondition(@Nullable Expression condition, Scope scope) {
         if (condition == null) {
             return new Value.Bool(true);

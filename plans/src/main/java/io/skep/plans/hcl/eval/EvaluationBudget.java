@@ -5,12 +5,13 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 
 /**
- * Limits the cost of one expression, including referenced values that were not evaluated before. The cost counts
- * evaluation steps and the size of the values created. This bounds time and memory for any input without using a clock.
+ * Limits the cost of evaluating one expression, including the cost of any referenced value that is evaluated for the
+ * first time. The cost counts evaluation steps and the size of the values created. This bounds time and memory for any
+ * input without using a clock.
  */
 final class EvaluationBudget {
 
-    /** Amounts to a few seconds of work. */
+    /** The maximum cost of one expression, which corresponds to a few seconds of work. */
     private static final long MAX_STEPS = 10_000_000;
 
     /** The maximum number of elements in a list or object, including nested elements. */

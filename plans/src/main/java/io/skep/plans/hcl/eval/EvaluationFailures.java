@@ -72,7 +72,8 @@ final class EvaluationFailures {
                 case null -> Optional.empty();
             };
         } catch (EvaluationFailure _) {
-            // A reference that fails is either the subject of this failure or was reported where it is defined.
+            // Omit a reference that cannot be evaluated. Its error is either the one being reported, or was reported
+            // where the value is defined.
             return Optional.empty();
         }
     }

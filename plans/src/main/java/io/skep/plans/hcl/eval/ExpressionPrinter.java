@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prints an expression as one line of text that parses back to the same expression, whether it came from HCL, YAML or
- * JSON. The current element of a splat that is outside the printed expression is printed as {@link #SPLAT_ITEM}.
+ * JSON. If only an inner part of a splat is printed, the splat's current element is printed as {@link #SPLAT_ITEM}.
  */
 public final class ExpressionPrinter {
 

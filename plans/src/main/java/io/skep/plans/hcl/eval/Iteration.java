@@ -48,8 +48,8 @@ record Iteration(Value key, Value value) {
     }
 
     /**
-     * Wraps this iteration in secrets. Their sources refer to the element by position, so they reveal neither key nor
-     * value.
+     * Returns this iteration with its value, and its key unless that is a list index, wrapped in secrets. The source
+     * expression of each secret selects the element by position, so it reveals neither the key nor the value.
      */
     private Iteration toSensitive(Value collection, int index, Source source) {
         Entries captured = source.captured();

@@ -25,16 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class ReferenceFinder {
 
     /**
-     * One use of a name.
+     * A reference to a name in the enclosing scope, such as {@code var.sizes[local.tier]}.
      *
-     * @param path the steps after the name, up to the first key that is computed from names bound inside the expression
+     * @param root the first name, such as {@code var}
+     * @param path the steps after the root, up to the first key that depends on a loop variable or splat element of the
+     *     scanned expression
      * @param inSensitive whether the reference is inside a call of {@code sensitive}
      * @param inTry whether the reference is inside a call of {@code try} or {@code can}, where it may fail
-     * @param node the expression that consists of the name and {@link #names}
+     * @param node the part of the expression that consists of the root and {@link #names}
      */
     public record Reference(String root, List<Step> path, boolean inSensitive, boolean inTry, Expression node) {
 
-        /** Returns the attributes and literal keys that follow the name, up to the first computed key. */
+        /** Returns the attributes and literal keys that follow the root, up to the first computed key. */
         public List<String> names() {
             List<String> names = new ArrayList<>(path.size());
             while (names.size() < path.size() && path.get(names.size()) instanceof Step.Name(String name)) {
@@ -76,8 +78,8 @@ public final class ReferenceFinder {
     }
 
     /**
-     * Returns the calls of file-reading functions that are outside {@code sensitive} and use no name bound inside the
-     * expression.
+     * Returns the calls of file-reading functions that are outside {@code sensitive} and whose arguments do not depend
+     * on a loop variable or splat element.
      */
     List<FunctionCall> fileReadingCalls() {
         return fileReadingCalls;

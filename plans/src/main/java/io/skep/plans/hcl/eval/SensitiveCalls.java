@@ -26,7 +26,7 @@ final class SensitiveCalls {
     private final boolean reevaluating;
 
     /**
-     * Creates the functions for an evaluator.
+     * Creates an instance for one evaluator.
      *
      * @param reevaluating whether values are being recomputed from sources that were checked when they were created
      */

@@ -13,9 +13,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs operations that need the content of their operands. If an operand is unknown, the result is a {@link Later} for
- * the whole expression. If an operand is sensitive, the result is a {@link Secret}. If both apply, the result is a
- * {@code Later} that yields a secret once it is computed, because the secret is among its captured values.
+ * Applies strict operations: operators and functions that need the actual values of their operands. If an operand is
+ * unknown, the result is a {@link Later} for the whole expression. If an operand is sensitive, the result is a {@link
+ * Secret}. If both apply, the result is a {@code Later} that yields a secret once it is computed, because the secret is
+ * among its captured values.
  */
 final class StrictEvaluation {
 
@@ -60,7 +61,10 @@ final class StrictEvaluation {
                 node, scope, runRedacted(node, () -> run(node, operandExpressions, scope, revealed, operation)));
     }
 
-    /** Returns an unknown value that depends on the same outputs as the operands. */
+    /**
+     * Returns an unknown value for the expression, to be computed once the resource outputs that the operands depend on
+     * are known.
+     */
     Later defer(Expression node, Scope scope, List<Value> operands) {
         return new Later(Captures.captureSource(evaluator, node, scope), OpaqueValues.origins(operands));
     }

@@ -18,7 +18,7 @@ import java.util.List;
 /** Evaluates string templates with interpolations and directives. */
 final class TemplateEvaluator {
 
-    /** An empty part that makes the whole string sensitive. */
+    /** An empty sensitive string. Adding it to the parts of a template makes the whole result sensitive. */
     private static final Value SENSITIVE_MARKER =
             new Value.Secret(new Text(""), new Value.Source("\"\"", Value.Entries.NONE));
 

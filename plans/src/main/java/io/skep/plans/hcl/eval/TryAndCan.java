@@ -46,7 +46,7 @@ final class TryAndCan {
             Value value = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
             return OpaqueValues.containsUnknown(value) ? strict.defer(call, scope, List.of(value)) : new Bool(true);
         } catch (EvaluationFailure _) {
-            // The can function turns a failure into its result.
+            // can() returns false if its argument fails to evaluate.
             return new Bool(false);
         }
     }

@@ -26,7 +26,10 @@ final class FormatToken {
         return text;
     }
 
-    /** Returns whether this token starts an attribute or block that follows another one on the same line. */
+    /**
+     * Returns whether this token starts an attribute or block that is not the first in its body. If both are on one
+     * line, two spaces separate them.
+     */
     boolean beginsItem() {
         return beginsItem;
     }

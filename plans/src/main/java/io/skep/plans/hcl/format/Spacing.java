@@ -34,7 +34,7 @@ final class Spacing {
                 && (left.is(TokenKind.COMMA)
                         || (!isCallOrIndex(preceding, left, right)
                                 && !isUnaryOperator(preceding, left)
-                                && needsSpace(left, right)));
+                                && needsSpaceAroundBrackets(left, right)));
     }
 
     /** Returns whether two tokens are never separated by a space, regardless of their context. */
@@ -77,7 +77,7 @@ final class Spacing {
         };
     }
 
-    private static boolean needsSpace(FormatToken left, FormatToken right) {
+    private static boolean needsSpaceAroundBrackets(FormatToken left, FormatToken right) {
         if ((left.is(TokenKind.INTERPOLATION_OPEN) && right.is(TokenKind.BRACE_OPEN))
                 || (left.is(TokenKind.BRACE_CLOSE) && right.is(TokenKind.SEQUENCE_CLOSE))) {
             return true;

@@ -3,8 +3,8 @@ package io.skep.plans.hcl.lexer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lexer mode for heredocs and bare templates. Reads a heredoc line by line up to the line that contains only its
- * marker, and a bare template up to the end of the input.
+ * The lexer mode for heredocs and bare templates (templates without enclosing quotes, such as a template file). Reads a
+ * heredoc line by line up to the line that contains only its marker, and a bare template up to the end of the input.
  */
 final class HeredocMode implements Lexer.Mode {
     private final @Nullable String marker;

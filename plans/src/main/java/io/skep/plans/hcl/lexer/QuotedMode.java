@@ -56,9 +56,11 @@ final class QuotedMode implements Lexer.Mode {
     }
 
     /**
-     * Reports that the line ends inside this string, and returns the outermost string that ends here. If an outer
-     * string opened an interpolation on the same line, its missing brace has made a closing quote look like an opening
-     * one, so the missing brace is reported instead.
+     * Reports that the line ends inside this string, and returns the mode of the outermost string that was opened on
+     * this line.
+     *
+     * <p>If this string is nested in another one, the likely mistake is a missing brace, as in <code>"${a"</code>: the
+     * quote that was meant to close the outer string opened this one. The missing brace is then reported instead.
      */
     private Lexer.Mode reportUnterminated(Lexer lexer) {
         Lexer.Mode outermost = this;

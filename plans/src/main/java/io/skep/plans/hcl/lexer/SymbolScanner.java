@@ -50,8 +50,8 @@ final class SymbolScanner {
     }
 
     /**
-     * Returns the token kind if it is a common single-character symbol, or null. This fast path covers nearly all
-     * symbols.
+     * Returns the token kind of the next symbol if it is a common single-character one, or null otherwise. This fast
+     * path covers nearly all symbols.
      */
     private static @Nullable TokenKind singleCharKind(Lexer lexer) {
         char next = lexer.peek(1);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * An IPv4 or IPv6 CIDR block, such as {@code 10.7.0.0/24} (RFC 4632, RFC 4291). Parsing never resolves a host name.
  *
  * @param network the first address; the constructor clears its host bits
- * @param bits the size of an address: 32 or 128
+ * @param bits the number of bits in an address: 32 or 128
  */
 public record Cidr(BigInteger network, int bits, int prefixLength) implements Comparable<Cidr> {
 
@@ -118,7 +118,7 @@ public record Cidr(BigInteger network, int bits, int prefixLength) implements Co
         return join(groups, 0, groups.length) + "/" + prefixLength;
     }
 
-    /** Orders IPv4 before IPv6, then by first address, then larger blocks first. */
+    /** Compares blocks by address family (IPv4 first), then by first address, then by size (largest first). */
     @Override
     public int compareTo(Cidr other) {
         return ORDER.compare(this, other);

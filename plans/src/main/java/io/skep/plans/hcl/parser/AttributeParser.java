@@ -60,7 +60,10 @@ final class AttributeParser {
         }
     }
 
-    /** Distinguishes {@code name["key"] = ...} from {@code name [1, 2]}. */
+    /**
+     * Returns whether the next bracket directly follows the name, as in {@code name["key"] = ...} but not in {@code
+     * name [1, 2]}.
+     */
     private boolean isIndex() {
         return context.tokens.lastRead().end() == context.tokens.peek().start();
     }

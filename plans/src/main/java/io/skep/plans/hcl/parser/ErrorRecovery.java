@@ -4,9 +4,9 @@ import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
 
 /**
- * Finds where to resume parsing after an invalid item. Parsing resumes at the end of the line on which the item's
- * brackets balance. Because a missing bracket is a likely cause, it also resumes at the next line that looks like an
- * item and is not indented further.
+ * Finds where to resume parsing after an invalid item (an attribute or block). Parsing resumes at the end of the line
+ * on which the item's brackets balance. Because a closing bracket may be missing, parsing resumes earlier if a line
+ * looks like a new item and is not indented further than the invalid one.
  */
 final class ErrorRecovery {
     private final ParseContext context;

@@ -100,8 +100,8 @@ final class ParseContext {
     }
 
     /**
-     * Aborts if the file ends or an attribute starts before a bracket is closed. The error points at the opening
-     * bracket.
+     * Reports an error and aborts parsing if the file ends, or a new attribute starts, while a bracket is still open.
+     * The error points at the opening bracket.
      */
     void failIfUnclosed(Token open, String construct) {
         Token next = tokens.peek();

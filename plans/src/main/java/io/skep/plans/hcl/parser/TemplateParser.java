@@ -10,7 +10,7 @@ import io.skep.plans.hcl.syntax.TemplateWrap;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 
-/** Parses quoted strings, heredocs and bare templates. */
+/** Parses quoted strings, heredocs and bare templates (templates without enclosing quotes, such as a template file). */
 final class TemplateParser {
     private final ParseContext context;
 

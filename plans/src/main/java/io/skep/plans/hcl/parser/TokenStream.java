@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tokens and the parser's current position in them. Newlines are skipped where they are not significant, inside
- * parentheses and brackets.
+ * Holds the tokens and the parser's current position in them. Newlines are skipped wherever they are not significant,
+ * such as inside parentheses and brackets.
  */
 final class TokenStream {
     private final String text;

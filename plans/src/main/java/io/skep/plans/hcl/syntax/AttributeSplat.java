@@ -3,7 +3,8 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 
 /**
- * An attribute-only splat, {@code source.*.a.b}. {@code each} is evaluated for every element, which the {@link
- * SplatItem} inside it represents. Bracket indexes that follow apply to the whole result.
+ * An attribute-only splat, {@code source.*.a.b}. Bracket indexes that follow apply to the whole result.
+ *
+ * @param each the expression that is evaluated for every element; a {@link SplatItem} inside it stands for the element
  */
 public record AttributeSplat(Expression source, Expression each, SourceRange range) implements Expression {}

@@ -3,7 +3,9 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 
 /**
- * A full splat, {@code source[*].a[0]}. {@code each} includes all traversal steps that follow and is evaluated for
- * every element, which the {@link SplatItem} inside it represents.
+ * A full splat, {@code source[*].a[0]}.
+ *
+ * @param each the expression that is evaluated for every element. It includes all traversal steps after the splat
+ *     operator, and a {@link SplatItem} inside it stands for the element.
  */
 public record FullSplat(Expression source, Expression each, SourceRange range) implements Expression {}

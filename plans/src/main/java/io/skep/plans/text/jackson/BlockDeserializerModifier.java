@@ -74,8 +74,8 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
         if (parser instanceof HclParser hcl) {
             return hcl;
         }
-        // After it resolves an object's type id, Jackson uses a sequence to replay buffered tokens before the rest of
-        // the file.
+        // After Jackson resolves an object's type id, it wraps the parser in a JsonParserSequence to replay the
+        // buffered tokens.
         boolean isSequence = parser instanceof JsonParserSequence;
         return isSequence && context.getParser() instanceof HclParser hcl ? hcl : null;
     }

@@ -11,8 +11,8 @@ import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
 /**
- * Notifies {@link HclGenerator} of which properties are labels and which are blocks. Has no effect on generators for
- * other formats.
+ * Tells {@link HclGenerator} which properties are labels and which are blocks. Has no effect on generators for other
+ * formats.
  */
 final class BlockSerializerModifier extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;

@@ -70,8 +70,8 @@ final class ExpressionNodes {
     }
 
     /**
-     * Returns whether all keys are distinct literals. Computed keys may collide, so other objects are evaluated as a
-     * whole, if possible.
+     * Returns whether all keys are distinct literals. Any other object is evaluated as a whole where possible, because
+     * its keys may collide.
      */
     private boolean hasDistinctLiteralKeys(ObjectConstructor object) {
         List<ObjectEntry> entries = object.entries();
@@ -89,8 +89,9 @@ final class ExpressionNodes {
     }
 
     /**
-     * Returns an expression as a template string. In a template, all escapes except the template escapes are resolved.
-     * Any other expression is wrapped in <code>${</code> and <code>}</code>.
+     * Returns an expression as a template string. The literal text of a template is unescaped, except that
+     * <code>$${</code> and <code>%%{</code> remain. Any other expression is wrapped in <code>${</code> and
+     * <code>}</code>.
      */
     private String toTemplateString(Expression expression) {
         return switch (expression) {

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Binds the annotated property to a label of the block that its class is bound to: {@code host "a" { ... }} yields
+ * Binds the annotated property to a block label. For example, reading {@code host "a" { ... }} sets the property to
  * {@code "a"}. An object with labels is written as a block. A class with labels can be bound directly, as an element of
  * a collection, or as a value of a map whose keys are the labels. This is a Jackson annotation, so mix-ins and
  * annotation bundles work.

@@ -99,7 +99,10 @@ public final class HclParser extends ParserMinimalBase {
 
     // Block handling for databind
 
-    /** Presents the blocks just entered as a list of blocks. See {@link NodeCursor#convertToList}. */
+    /**
+     * If the current token starts one or more blocks, presents them to Jackson as a list. See {@link
+     * NodeCursor#convertToList}.
+     */
     void presentBlocksAsList(int labelCount) {
         if (_currToken == JsonToken.START_OBJECT && cursor().convertToList(labelCount)) {
             context = context.getParent().createChildArrayContext(line(), column());
@@ -107,7 +110,10 @@ public final class HclParser extends ParserMinimalBase {
         }
     }
 
-    /** Presents the single block under the labels just entered as an object. */
+    /**
+     * If the current token starts a level of block labels, presents the only block under those labels to Jackson as an
+     * object.
+     */
     void presentSingleBlock(int labelCount) {
         if (_currToken == JsonToken.START_OBJECT) {
             try {

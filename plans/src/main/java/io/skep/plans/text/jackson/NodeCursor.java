@@ -128,8 +128,8 @@ final class NodeCursor {
     }
 
     /**
-     * If the node just entered represents blocks, replaces it with a list of those blocks, flattening the given number
-     * of label levels. Returns whether the node was replaced.
+     * If the current token starts an object that represents blocks, replaces that object with a list of the blocks,
+     * flattening the given number of label levels. Returns whether the object was replaced.
      */
     boolean convertToList(int labelCount) {
         return currentNode()
@@ -139,8 +139,10 @@ final class NodeCursor {
     }
 
     /**
-     * If the node just entered is a level of labels, replaces it with the single block under it, and throws if there
-     * are several. Returns whether the node was replaced.
+     * If the current token starts a level of block labels, replaces that level with the only block under it. Returns
+     * whether the level was replaced.
+     *
+     * @throws HclReadException if there are several blocks
      */
     boolean convertToSingleBlock(int labelCount) {
         Optional<HclNode> labeled =
