@@ -28,8 +28,9 @@ import java.util.Optional;
 record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
 
     /**
-     * Returns the attributes that the bundle pins in the desired state. If the host still needs anything from the
-     * bundle, the result also reports why the bundle is unusable, if it is.
+     * Returns the {@code bundle} and {@code preload} attributes, expanded with the bundle's contents so that the plan
+     * fixes what is installed. The result includes an error if the host still needs something from the bundle and the
+     * bundle is unusable.
      */
     static PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {

@@ -73,11 +73,13 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                 .with(EngineSpec.VERSION, version(status))
                 .with(EngineSource.ATTRIBUTE, source(host))
                 .with(EngineSpec.PATCH_LEVEL, patchLevel(host))
-                // A destroy uses the value in the state, so a different configured value must show as a change.
+                // A destroy reads on_destroy from the state. Report the stored value, so that a new configured value is
+                // planned as a change.
                 .with(
                         EngineSpec.ON_DESTROY,
                         target.stored().orElse(Entries.NONE).get(EngineSpec.ON_DESTROY))
-                // These control how the engine is changed and cannot be observed on the host.
+                // These attributes control how skep changes the engine. They cannot be read from the host, so they
+                // never differ.
                 .with(EngineSpec.ON_FAILURE, requested(EngineSpec.ON_FAILURE))
                 .with(EngineSpec.REBOOT, requested(EngineSpec.REBOOT))
                 .with(EngineSource.REPOSITORY, requested(EngineSource.REPOSITORY))
@@ -87,7 +89,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                 .with(EngineSpec.PRELOAD, loadedArchives(host, status))
                 .with(
                         EngineSpec.ROOTLESS,
-                        Rootless.user(host).<Value>map(Values::text).orElse(Value.NOTHING))
+                        Rootless.readUser(host).<Value>map(Values::text).orElse(Value.NOTHING))
                 .with(EngineSpec.USERS, DockerGroup.observe(host, target));
         return new Observed.Present(
                 status.daemon()
@@ -161,7 +163,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      */
     private Value version(EngineStatus status) {
         String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
-        Optional<String> desired = requested().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
+        Optional<String> desired = requestedSpec().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
         Optional<String> stored = target.stored().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
         Optional<String> matching = Stream.of(desired, stored)
                 .flatMap(Optional::stream)
@@ -176,8 +178,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      */
     private Value loadedArchives(ReadOnlyConnection host, EngineStatus status)
             throws RemoteException, InterruptedException {
-        List<String> requestedArchives = requested()
-                .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
+        List<String> requestedArchives = requestedSpec().map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
                 .orElse(List.of());
         List<String> stored = target.stored()
                 .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
@@ -199,16 +200,16 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     }
 
     /**
-     * Returns the source that the engine was installed from. It is read only if the spec names a source, in which case
-     * any other source is a difference.
+     * Returns the source that the engine was installed from. The host is queried only if the spec sets a source other
+     * than {@code none}. Otherwise an engine from any source is accepted.
      */
     private Value source(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        Optional<EngineSource> desired = requested().flatMap(EngineSource::of);
+        Optional<EngineSource> desired = requestedSpec().flatMap(EngineSource::of);
         if (desired.isEmpty() || desired.get() == EngineSource.NONE) {
             return requested(EngineSource.ATTRIBUTE);
         }
         return Values.text(
-                EngineSources.detectOrigin(host, HostFacts.of(host), requested().orElse(Entries.NONE))
+                EngineSources.detectOrigin(host, HostFacts.of(host), requestedSpec().orElse(Entries.NONE))
                         .map(EngineSource::keyword)
                         .orElse("elsewhere"));
     }
@@ -221,12 +222,12 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
             throws RemoteException, InterruptedException {
         Value requestedBlock = requested(source.keyword());
         boolean installs =
-                requested().flatMap(EngineSource::of).filter(source::equals).isPresent();
+                requestedSpec().flatMap(EngineSource::of).filter(source::equals).isPresent();
         if (!(requestedBlock instanceof Entries block) || !installs) {
             return requestedBlock;
         }
         Optional<EngineInstaller> installer =
-                EngineSources.find(HostFacts.of(host), requested().orElse(Entries.NONE));
+                EngineSources.find(HostFacts.of(host), requestedSpec().orElse(Entries.NONE));
         return installer.isPresent()
                         && host.look(installer.get().checkUpToDate()).isSuccess()
                 ? block
@@ -240,11 +241,11 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     }
 
     private Value requested(String name) {
-        return requested().map(spec -> spec.get(name)).orElse(Value.NOTHING);
+        return requestedSpec().map(spec -> spec.get(name)).orElse(Value.NOTHING);
     }
 
     /** Returns the configured spec, or the spec in the state if the engine is being removed. */
-    private Optional<Entries> requested() {
+    private Optional<Entries> requestedSpec() {
         return target.desired().or(target::stored);
     }
 

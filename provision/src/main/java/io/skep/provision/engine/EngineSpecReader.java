@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Builds an engine's spec from its block and its profile, and validates it beyond the schema. Pure. */
+/**
+ * Builds an engine's spec from its block and its profile, and checks the rules that the schema cannot express. Has no
+ * side effects.
+ */
 public final class EngineSpecReader {
     private static final Set<String> FIELD_NAMES = fieldNames();
 

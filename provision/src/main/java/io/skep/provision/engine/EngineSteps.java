@@ -49,7 +49,12 @@ public final class EngineSteps {
         STATE_ONLY
     }
 
-    /** The parts of an engine to apply, and the additional parameters of their steps. */
+    /**
+     * The parts of an engine to change, and the additional parameters of their steps.
+     *
+     * @param nodeAddress the swarm node whose steps run after the engine's, or an empty string if there is none
+     * @param rollbackVersion the version to reinstall if an upgrade fails, or an empty string if there is none
+     */
     private record Scope(
             Set<Part> parts,
             boolean firstInstall,
@@ -94,7 +99,7 @@ public final class EngineSteps {
                         .map(difference -> partOf(attribute(difference)))
                         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Part.class)));
         if (!previousVersion.isEmpty() && EngineSpec.rollsBack(update.after())) {
-            parts.add(Part.BINARIES); // may need a rollback
+            parts.add(Part.BINARIES); // an interrupted upgrade may still need a rollback
         }
         boolean renewCertificate =
                 differences.stream().anyMatch(difference -> difference.path().equals("tls.rotation"));
@@ -118,8 +123,9 @@ public final class EngineSteps {
     }
 
     /**
-     * Whether the next plan finds the change again if it is rolled back and still recorded as done. It would not find a renewal or a removed
-     * setting, so those must fail their step. Log options are compared as a whole.
+     * Returns whether the next plan would detect this change as drift if the step were rolled back but still stored as
+     * successful. A certificate renewal or a removed setting would go unnoticed, so a step with either must fail
+     * instead. A removed log option is the exception, because {@code log_opts} is compared as a whole.
      */
     private static boolean showsAsDrift(ConfigureEngine step) {
         return !step.renewCertificate()

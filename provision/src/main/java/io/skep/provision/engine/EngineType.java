@@ -142,15 +142,18 @@ public final class EngineType implements ResourceType {
         return EngineOutputs.NAMES;
     }
 
-    /** An installed engine that does not respond is reported with {@code running = false}, never as absent. */
+    /**
+     * Refreshes the engine. An installed engine that does not respond is reported with {@code running = false}, never
+     * as absent.
+     */
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         return new EngineRefresher(context, BundledEngine.expand(context.directory(), target)).refresh();
     }
 
     /**
-     * Reports the contents of the configured bundle, and the leftover settings that a first installation will
-     * overwrite.
+     * Adds the contents of the configured bundle to the desired state. Before a first installation, also warns about
+     * settings in an existing {@code daemon.json} that will be overwritten.
      */
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
@@ -180,8 +183,8 @@ public final class EngineType implements ResourceType {
     }
 
     /**
-     * A rebuilt archive may contain different images than those loaded, and a new certificate authority requires new
-     * certificates.
+     * Returns the differences that a change to a dependency causes in this engine. A rebuilt image archive must be
+     * loaded again, and a new certificate authority requires a new certificate.
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {

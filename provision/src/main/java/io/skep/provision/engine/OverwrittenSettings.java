@@ -34,8 +34,8 @@ public final class OverwrittenSettings {
     private OverwrittenSettings() {}
 
     /**
-     * Returns the differences that an update would show. Like the steps, it treats the observed values as if they were
-     * in the state.
+     * Returns the differences between the desired and the observed settings of an engine that is not in the state. The
+     * observed values stand in for the prior state, as they do when the steps are planned.
      */
     public static List<Difference> differences(Entries desired, Entries observed) {
         return DIFFER.differences(EngineBlock.RESOURCE_SCHEMA, desired, observed, observed);

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Starts a container to prove that an engine can. The image is built from the host's own shell, so no registry is needed. The container and the
- * image are removed afterwards, and also beforehand, in case an earlier check was killed.
+ * Verifies that an engine works by starting a test container. The image is built from the host's own shell, so no
+ * registry is needed. The container and the image are removed afterwards, and also beforehand, in case an earlier check
+ * was killed.
  */
 public final class ContainerCheck {
 

@@ -29,8 +29,8 @@ public final class DockerGroup {
     private DockerGroup() {}
 
     /**
-     * Returns the members that the configuration or the state lists, or an absent value if there are none. Queries the
-     * host only if either lists a user.
+     * Returns the current members of the group that the configuration or the state also lists, or an absent value if
+     * there are none. Queries the host only if the configuration or the state lists a user.
      */
     public static Value observe(ReadOnlyConnection host, RefreshTarget target)
             throws RemoteException, InterruptedException {

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
  * unfinished, no matter which process crashed.
  *
  * @param daemon the content of {@code daemon.json}, or an empty object if the file does not exist
- * @param dropIn the content of the service's {@link EnvironmentFile}, or empty if the file does not exist
- * @param tls the TLS listen address and certificates
+ * @param dropIn the content of the service's {@link EnvironmentFile}, or an empty string if the file does not exist
+ * @param tls the files that hold the TLS listen address and certificates
  */
 public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     /** The directory that holds every installed version of the static binaries. */

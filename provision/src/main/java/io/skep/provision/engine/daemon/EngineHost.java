@@ -40,7 +40,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     }
 
     public ServiceControl service() throws RemoteException, InterruptedException {
-        return Rootless.user(connection).isPresent() ? RootlessService.CONTROL : ServiceControl.of(facts());
+        return Rootless.readUser(connection).isPresent() ? RootlessService.CONTROL : ServiceControl.of(facts());
     }
 
     public EngineFiles readFiles() throws RemoteException, InterruptedException {
@@ -152,7 +152,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     /**
      * Restores the previous files, restarts or stops the engine, and returns the error to throw.
      *
-     * @param restart whether an engine ran with the previous files; if not, the engine is left stopped
+     * @param reason why the engine does not work with the new files
+     * @param restart whether to restart the engine with the previous files; false after a first installation, which
+     *     leaves it stopped
      * @param reopenSockets whether the listen addresses may differ from those in the previous files
      */
     public UserError rollBack(String reason, boolean restart, boolean reopenSockets)

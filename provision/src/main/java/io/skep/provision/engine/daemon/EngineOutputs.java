@@ -20,8 +20,8 @@ public final class EngineOutputs {
     public static final String ROLLBACK_REASON = "held_back";
 
     /**
-     * The internal output that holds the version in the state when a different one is installed. An interrupted upgrade
-     * uses it to roll back.
+     * The internal output that holds the version from the state when the host runs a different one. When an interrupted
+     * upgrade is resumed and fails, skep rolls back to this version.
      */
     public static final String PREVIOUS_VERSION = "former_version";
 
@@ -38,8 +38,10 @@ public final class EngineOutputs {
     }
 
     /**
-     * Returns the outputs with the stored version as {@link #PREVIOUS_VERSION} if the host has a different version. Otherwise
-     * clears any earlier value of that output.
+     * Returns the outputs with {@link #PREVIOUS_VERSION} set to the version in the state, if the host has a different
+     * version. Otherwise clears any earlier value of that output.
+     *
+     * @param stored the engine's outputs in the state
      */
     public static Entries withPreviousVersion(Entries outputs, Entries stored, EngineStatus status) {
         String currentVersion =

@@ -76,9 +76,9 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
             Value value = actual.equals(listen) ? tls.get(EngineSpec.LISTEN) : Values.text(actual.hostAndPort());
             observed.put(EngineSpec.LISTEN, value);
         });
-        for (String name : UNOBSERVABLE_ATTRIBUTES) {
-            if (!(tls.get(name) instanceof Nothing)) {
-                observed.put(name, tls.get(name));
+        for (String attribute : UNOBSERVABLE_ATTRIBUTES) {
+            if (!(tls.get(attribute) instanceof Nothing)) {
+                observed.put(attribute, tls.get(attribute));
             }
         }
         Value rotation = target.stored()

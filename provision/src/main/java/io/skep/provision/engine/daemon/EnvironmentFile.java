@@ -9,9 +9,9 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The file that supplies the environment of the engine's service. Under systemd it is a drop-in. Under an init script
- * it is a shell file that the script's configuration file sources. That configuration file belongs to the distribution
- * or the user, so skep adds only one line to it.
+ * The file that supplies the environment variables of the engine's service. Under systemd it is a drop-in. Under an
+ * init script it is a shell file, which skep hooks in by adding one line to the service's configuration file, such as
+ * {@code /etc/default/docker}. The rest of that configuration file belongs to the distribution or the user.
  *
  * @param path the file that skep owns
  * @param sourcedBy the configuration file that sources it; empty under systemd, which finds drop-ins itself

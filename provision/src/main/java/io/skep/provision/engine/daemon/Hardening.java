@@ -36,7 +36,8 @@ public final class Hardening {
 
     /**
      * Merges the hardened settings into the options of a spec that enables hardening. Explicit options take precedence.
-     * If merging is impossible, the returned spec keeps the attribute; see {@link #CANNOT_MERGE_ERROR}.
+     * If merging is impossible, the returned spec still has the {@code hardening} attribute, which validation reports
+     * as {@link #CANNOT_MERGE_ERROR}.
      */
     public static Entries applyTo(Entries spec) {
         Value configuredOptions = spec.get(OPTIONS);

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record HostNetwork(List<String> addresses, boolean listening, boolean socketActivated) {
 
-    /** A substring that identifies this command, because no other command contains it. */
+    /** A substring that occurs only in {@link #readCommand}. Simulated hosts use it to recognize that command. */
     public static final String COMMAND_MARKER = "/proc/net/tcp6";
 
     /** Returns the command that reads the facts for a port. */

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The host owner's customizations of the engine: how dockerd is started, and the link, mode and owner of {@code
- * daemon.json}.
+ * The parts of an engine's setup that skep does not manage but must respect: dockerd's command-line flags, masked
+ * units, and the link target, mode and owner of {@code daemon.json}.
  *
  * @param lines the output of {@link #COMMAND}, grouped by the first word of each line
  */
@@ -26,7 +26,7 @@ public record HostSetup(Map<String, List<String>> lines) {
 
     /**
      * Prints the setup. Unit files are read from disk, because skep reloads systemd before a restart. If there is no
-     * unit yet, it reads the files that the packages will use.
+     * unit yet, the command reads the drop-ins and environment files that a newly installed engine would use.
      */
     public static final Command COMMAND =
             Command.readOnly("sh", "-c", """

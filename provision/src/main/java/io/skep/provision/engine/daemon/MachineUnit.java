@@ -5,16 +5,16 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the systemd drop-in that Docker Machine wrote ({@link TlsFiles#MACHINE_DROP_IN}). It sets everything through flags, so
- * those settings are lost when the file is removed.
+ * Reads the systemd drop-in that Docker Machine wrote ({@link TlsFiles#MACHINE_DROP_IN}). Docker Machine configures
+ * dockerd only through the flags in that file, so its settings are lost when skep removes it.
  */
 public final class MachineUnit {
 
     private MachineUnit() {}
 
     /**
-     * Returns a copy of {@code daemon.json} with the data root and storage driver from the unit's flags, so that
-     * containers, images and volumes are still found.
+     * Returns a copy of {@code daemon.json} with the data root and storage driver from the drop-in's flags, so that the
+     * engine still finds its containers, images and volumes.
      */
     public static ObjectNode preserveStorage(String unit, ObjectNode daemon) {
         ObjectNode result = daemon.deepCopy();

@@ -30,13 +30,13 @@ public final class Rootless {
 
     private Rootless() {}
 
-    /** Returns the rootless user that a spec names, or empty for root. */
+    /** Returns the rootless user that a spec names, or empty if the engine is to run as root. */
     public static Optional<String> user(Entries spec) {
         return Values.textOf(spec, EngineSpec.ROOTLESS);
     }
 
-    /** Returns the user in the host's marker file, or empty for root. */
-    public static Optional<String> user(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    /** Reads the rootless user from the host's marker file. Returns empty if the engine runs as root. */
+    public static Optional<String> readUser(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         return Optional.of(EngineFiles.readText(host, MARKER_FILE).strip()).filter(name -> !name.isEmpty());
     }
 
@@ -46,11 +46,12 @@ public final class Rootless {
     }
 
     /**
-     * Disables the host's rootless engine, if it has one. First removes the data root from the settings and deletes
-     * their backup, because root's engine would otherwise run whatever the user left in that directory.
+     * Disables the host's rootless engine, if it has one. First removes {@code data-root} from {@code daemon.json} and
+     * deletes the backup of that file. Otherwise the engine would start as root on a directory whose contents an
+     * unprivileged user controls.
      */
     public static void disable(EngineHost host) throws RemoteException, InterruptedException {
-        if (user(host.connection()).isEmpty()) {
+        if (readUser(host.connection()).isEmpty()) {
             return;
         }
         EngineFiles files = host.readFiles();

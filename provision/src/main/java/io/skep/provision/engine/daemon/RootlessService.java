@@ -41,8 +41,8 @@ public final class RootlessService {
             """.formatted(PATH);
 
     /**
-     * A script prefix that, given {@code $user}, sets the paths of the user's files and {@code $own}, the command
-     * prefix that runs a program as the user.
+     * A script prefix that expects the user's name in {@code $user}. It sets variables for the paths of the user's
+     * files, and sets {@code $own} to a command prefix that runs a program as that user.
      */
     private static final String USER_VARIABLES = """
             cd /
@@ -90,8 +90,8 @@ public final class RootlessService {
     public static final ServiceControl CONTROL = new ServiceControl(RESTART, RESTART, RELOAD, STOP, JOURNAL);
 
     /**
-     * Stops the user's engine and allows root's engine to start again. The user's images, volumes and lingering are
-     * kept.
+     * Stops the user's engine and allows root's engine to start again. The user's images and volumes are kept, and
+     * systemd lingering stays enabled for the user.
      */
     public static final Command DISABLE = Command.mutating(
                     "sh", "-c", """

@@ -60,8 +60,8 @@ public record TlsFiles(
     }
 
     /**
-     * Returns whether the engine's socket must be reopened. That includes a change of Docker Machine's drop-in, because
-     * an engine that opens its own sockets replaces systemd's socket file.
+     * Returns whether the engine's socket must be reopened. A change to Docker Machine's drop-in also requires this,
+     * because with that drop-in dockerd opens its own sockets and replaces the socket file that systemd created.
      */
     public boolean needsSocketReopen(TlsFiles before) {
         return !socket.equals(before.socket) || !machineDropIn.equals(before.machineDropIn);

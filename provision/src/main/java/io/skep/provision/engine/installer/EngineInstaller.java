@@ -35,7 +35,8 @@ public interface EngineInstaller {
 
     /**
      * Returns whether running {@link #prepare} again can find more packages. If so, a failed installation is retried
-     * once after a forced update. A file that is pinned by its checksum cannot change, so it is tried only once.
+     * once after a forced index update. An installer that uses a file pinned by its checksum returns false, because
+     * that file cannot change.
      */
     default boolean isRetryable() {
         return true;

@@ -48,11 +48,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The preflight check of one engine.
  *
- * @param spec the desired state, unresolved
+ * @param spec the desired state, which may still contain unknown values
  * @param steps the engine's steps in the plan
  * @param swarmMember whether the host will be in the swarm
- * @param subject the host that the check can query
- * @param disruptive whether the plan changes or removes an existing node
+ * @param subject which host, if any, the check can query
+ * @param disruptive whether the plan changes or removes any existing swarm node
  */
 record EngineCheck(
         PreflightContext context,
@@ -206,9 +206,9 @@ record EngineCheck(
     }
 
     /**
-     * Validates {@code daemon.json} before an upgrade. The installed dockerd cannot judge a key or value that only the
-     * new version supports, so its rejection is usually just a warning. It can confirm that a key missing from {@link
-     * DaemonKeys#KNOWN} is unsupported.
+     * Validates {@code daemon.json} before an upgrade. The installed dockerd rejects keys and values that only the new
+     * version supports, so its rejection is usually just a warning. The rejection is fatal if the new version is sure
+     * to fail too, for example on a misspelled key.
      */
     private static List<EngineProblem> validateForUpgrade(
             EngineHost host, EngineFiles before, EngineFiles after, Entries desired)
@@ -245,8 +245,8 @@ record EngineCheck(
     }
 
     /**
-     * Reports options that are not known keys. A near miss of a known key is a typo and is fatal. Any other key is a
-     * warning, because a newer version may support it.
+     * Reports options that are not known {@code daemon.json} keys. A key that closely resembles a known one is treated
+     * as a typo and is fatal. Any other key is a warning, because a newer version may support it.
      */
     private static List<EngineProblem> unknownOptions(String host, Entries desired) {
         return Values.entriesOf(desired, OPTIONS).entries().keySet().stream()

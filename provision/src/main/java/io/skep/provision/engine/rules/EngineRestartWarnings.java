@@ -21,9 +21,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Warns about restarts and lost settings that a plan would not otherwise show. An existing engine that is not in the
- * state is planned as a create, which lists no differences. The restart of an engine outside the swarm has no drain
- * step that would reveal it.
+ * Warns about engine restarts and overwritten settings that the plan would not otherwise show. There are two cases:
+ *
+ * <ul>
+ * <li>An existing engine that is not in the state is planned as a create, which lists no differences.
+ * <li>An engine outside the swarm is restarted without a drain step that would reveal the restart.
+ * </ul>
  */
 public final class EngineRestartWarnings implements OrderRule {
 

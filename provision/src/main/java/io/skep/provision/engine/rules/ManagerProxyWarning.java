@@ -17,9 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns if nodes would reach a manager through their engine's proxy, which they do unless {@code no_proxy} covers it.
- * If the default {@code no_proxy} omits a configured manager address, the warning gives the list to set. skep does not
- * extend the list itself, because every engine would then restart whenever a manager is lost. This rule adds no edges.
+ * Warns if nodes would reach a manager through their engine's proxy, which they do unless {@code no_proxy} covers the
+ * manager's address. If the default {@code no_proxy} omits such an address, the warning shows the list to set. skep
+ * does not extend the list itself, because every engine would then restart whenever a manager is lost. This rule only
+ * warns and does not reorder steps.
  */
 public final class ManagerProxyWarning implements OrderRule {
 

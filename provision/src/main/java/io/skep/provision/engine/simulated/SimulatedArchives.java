@@ -32,8 +32,9 @@ final class SimulatedArchives {
     private SimulatedArchives() {}
 
     /**
-     * Returns the response to a command from one of these installers, or empty for any other command. The origin of an
-     * engine installed from an archive is the archive's directory.
+     * Returns the response to a command from one of these installers, or empty for any other command.
+     *
+     * @param origin where the installed engine came from: a source keyword, or the directory of its archive or packages
      */
     static Optional<Response> respond(String line, String origin) {
         if (line.contains(BinaryArchive.VERSIONS_DIRECTORY)) {

@@ -17,7 +17,10 @@ public final class EngineSpec {
 
     public static final String PROFILE = "profile";
     public static final String RUNNING = "running";
-    /** Observed on an engine that is not in the state yet, if it runs an older version than its packages hold. */
+    /**
+     * The attribute that is observed on an engine that is not in the state yet, if the running version differs from the
+     * installed one. It makes the plan show the pending restart.
+     */
     public static final String RESTART_DUE = "restart_due";
 
     public static final String VERSION = "version";

@@ -48,7 +48,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         EngineHost host = EngineHost.of(context, address);
         Entries desired = context.resolve(spec);
         Optional<String> user = Rootless.user(desired);
-        boolean userChanges = !user.equals(Rootless.user(host.connection()));
+        boolean userChanges = !user.equals(Rootless.readUser(host.connection()));
         EngineStatus status = host.readStatus();
         if (userChanges) {
             failIfBlocked(host, user, findObstacles(host, status, desired));

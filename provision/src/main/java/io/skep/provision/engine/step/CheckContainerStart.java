@@ -16,8 +16,8 @@ import java.util.Optional;
 /**
  * Waits for the engine of a rebooted host and starts a test container on it.
  *
- * @param address the node, which must not accept tasks until the check passes. The check is one of the node's steps, so
- *     it is repeated until then.
+ * @param address the swarm node, which must not accept tasks until the check passes. The step belongs to the node, so
+ *     every apply repeats it until it succeeds.
  */
 public record CheckContainerStart(Address address) implements Step {
 

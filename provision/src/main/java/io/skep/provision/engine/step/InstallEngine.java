@@ -108,8 +108,8 @@ public record InstallEngine(
         if (!before.installed()
                 || canRollBack
                 || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {
-            // An engine installed by an earlier run may have dropped out of its swarm. Its node shows that it is a
-            // member.
+            // If an interrupted run installed the engine, the engine may have dropped out of its swarm since. The node
+            // in the plan shows that it should be a member.
             boolean swarmMember = PreviousEngine.inSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
@@ -136,7 +136,10 @@ public record InstallEngine(
                 || needsReplacement(host, desired);
     }
 
-    /** Performs the part of an upgrade that does not affect the running engine, and fails if the upgrade would fail. */
+    /**
+     * Performs the part of an upgrade that does not affect the running engine: uploads or downloads the packages and
+     * checks that the version is available. Fails if the upgrade itself would fail.
+     */
     public static void stage(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();

@@ -20,8 +20,8 @@ import java.nio.charset.StandardCharsets;
  * Upgrades a host's packages other than the engine, reboots the host if required, and waits for its engine. The patch
  * level is written to the host last, so an interrupted upgrade is repeated and a completed one is not.
  *
- * @param newEngine whether the engine is new to the state. The plan then has no drain or manager ordering for it, so a host
- *     that is already in a swarm is left for the next plan.
+ * @param newEngine whether the engine is not in the state yet. The plan then neither drains the node nor upgrades
+ *     managers one at a time, so a host that is already in a swarm is skipped until the next apply.
  */
 public record PatchSystem(
         Address address,

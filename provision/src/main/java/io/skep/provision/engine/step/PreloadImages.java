@@ -99,8 +99,8 @@ public record PreloadImages(Address address, Entries spec) implements Step {
 
     /** Returns a shell-safe ID for an archive's contents. The same images with the same tags have the same ID. */
     private static String contentId(ImageArchive archive) {
-        // Do not change the hashed text: a later version must find the file and the detached command of an interrupted
-        // run.
+        // Do not change the hashed text. A later skep release needs the same ID to find the uploaded file and the
+        // detached command of an interrupted run.
         String images = archive.images().stream()
                 .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
                 .collect(Collectors.joining(", ", "[", "]"));

@@ -47,7 +47,7 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
             return Entries.NONE;
         }
         host.connection().run(host.service().stop());
-        Optional<String> user = Rootless.user(host.connection());
+        Optional<String> user = Rootless.readUser(host.connection());
         Rootless.disable(host);
         CommandResult result = InstallEngine.runDetached(host, "uninstall", uninstallCommand.get());
         HostFacts.invalidate(host.connection());

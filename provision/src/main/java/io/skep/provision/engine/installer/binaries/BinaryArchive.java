@@ -99,8 +99,8 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
 
     /**
      * Activates an extracted archive without ever overwriting binaries from another source. The dockerd link is created
-     * last because it marks the engine as installed, so an interrupted installation is repeated. The engine is always
-     * restarted, because two archives can have the same version.
+     * last because it marks the engine as installed, so the next apply repeats an interrupted installation. The engine
+     * is always restarted, because two archives can have the same version.
      */
     @Override
     public Command install(Optional<String> version, String listing) {

@@ -112,7 +112,8 @@ public final class DebianPackages implements EngineInstaller {
                             .map(exact -> "=" + exact)
                             .orElse(""));
         }
-        // These are listed only for offline packages. Pin them, because two bundles may differ in nothing else.
+        // Only the listing of OfflinePackages includes the runtime packages. Pin their versions, because two bundles
+        // may differ only in these.
         for (String name : RUNTIME_PACKAGES) {
             available.getOrDefault(name, List.of()).stream()
                     .findFirst()

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Expands the spec of an engine that references a bundle with the bundle's contents: the engine part, its SHA-256 and
- * each image. As a result, the plan shows the contents, a different bundle with the same name appears as a change, and
- * apply installs exactly what was planned.
+ * Expands the spec of an engine that references a bundle. The expanded spec lists the bundle's engine, that engine's
+ * SHA-256 and each image. As a result, the plan shows the contents, a different bundle with the same name appears as a
+ * change, and apply installs exactly what was planned.
  */
 public final class BundledEngine {
 

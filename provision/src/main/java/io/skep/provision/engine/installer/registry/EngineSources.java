@@ -140,8 +140,8 @@ public final class EngineSources {
     }
 
     /**
-     * Returns the file configured for a source. If there is none, an installed engine cannot be compared with that
-     * source.
+     * Returns the archive or script that the spec configures for a source, or empty if it configures none. Without that
+     * file the source has no installer, so {@link #detectOrigin} skips it.
      */
     private static Optional<InstallerFile> installerFile(Entries spec, EngineSource source) {
         Entries configured = Values.entriesOf(spec, source.keyword());
