@@ -52,7 +52,10 @@ public interface ApplyContext extends ReadContext {
      */
     void sleep(Duration duration) throws InterruptedException;
 
-    /** Starts a series of attempts on this run's clock. */
+    /**
+     * Returns a backoff that waits {@code delay} between attempts until the timeout expires. It uses this context's
+     * clock.
+     */
     default Backoff backoff(Duration timeout, Duration delay) {
         return RetryPolicy.ofTimeout(timeout, delay).start(this::now, this::sleep);
     }

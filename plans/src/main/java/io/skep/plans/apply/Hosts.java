@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.function.Consumer;
 
-/** Opens, caches and shares connections to hosts. Wired by the composition root. Thread-safe. */
+/** Opens, caches and shares connections to hosts. Thread-safe. */
 public interface Hosts {
 
     /**

@@ -45,7 +45,10 @@ public interface ReadContext {
         return false;
     }
 
-    /** Returns the latest outputs of every resource of a kind that is in the state, in progress or observed. */
+    /**
+     * Returns the latest outputs of every resource of a kind that is in the state, is being created, or was found by
+     * the refresh.
+     */
     SortedMap<Address, Entries> outputs(String kind);
 
     /**
@@ -66,8 +69,8 @@ public interface ReadContext {
     Entries outputs(Address address);
 
     /**
-     * Looks up the credentials that this machine stores for a registry, if any. Callers request them at the time of
-     * use.
+     * Returns the credentials that the local machine stores for an image registry, if any. Callers should request them
+     * when needed instead of keeping them.
      */
     default Optional<RegistryCredentials> registryCredentials(String server)
             throws RemoteException, InterruptedException {
@@ -75,8 +78,8 @@ public interface ReadContext {
     }
 
     /**
-     * Returns the hints that earlier reads left for later ones. A context need not retain hints. A step's context does
-     * not, because the infrastructure changes during an apply.
+     * Returns the cache in which one read leaves hints for later reads. By default, and in a step, each call returns a
+     * new, empty cache, because the infrastructure changes during an apply.
      */
     default RefreshCache cache() {
         return new RefreshCache();

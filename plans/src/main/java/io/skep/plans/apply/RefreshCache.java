@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds hints that one read leaves for later reads through the same {@link ReadContext}, such as which server
- * responded. Only the latest hint of each class is kept. A hint may be stale, so a caller that fails with one must
- * retry without it. Never persisted. Thread-safe.
+ * Holds hints that speed up later reads through the same {@link ReadContext}, such as which server responded last. A
+ * hint is any record, and only the latest hint of each class is kept. A hint may be stale, so a read that fails while
+ * using one must be retried without it. Never persisted. Thread-safe.
  */
 public final class RefreshCache {
 

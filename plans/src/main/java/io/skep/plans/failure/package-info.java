@@ -1,4 +1,4 @@
-/** Exceptions, classified by who must act on them. The command line maps each to an exit code. */
+/** The exceptions that end a command with a message for the user. The CLI maps each to an exit code. */
 @NullMarked
 package io.skep.plans.failure;
 

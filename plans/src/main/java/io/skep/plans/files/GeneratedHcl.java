@@ -5,7 +5,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.format.HclFormatter;
 import io.skep.plans.text.SourceFile;
 
-/** HCL that skep writes into a topology's directory. */
+/** Formats the HCL that skep generates before it is written to a topology's directory. */
 public final class GeneratedHcl {
     private GeneratedHcl() {}
 

@@ -11,15 +11,23 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes a name into the {@code skep} block of a topology that has none. */
+/** Adds a {@code name} attribute to the {@code skep} block of a topology that does not declare a name. */
 public final class NameDeclaration {
 
-    /** A block that contains a {@code state} block always spans several lines. */
+    /**
+     * Matches the opening line of a multi-line {@code skep} block. The block to edit contains a {@code state} block, so
+     * it cannot be on one line.
+     */
     private static final Pattern HEADER = Pattern.compile("(?m)^[ \\t]*skep[ \\t]*\\{[ \\t]*(?:(?:#|//).*)?(\\R)");
 
     private NameDeclaration() {}
 
-    /** Returns the name of the changed file. Unless exactly one line can be the block's header, the user is asked to add the name. */
+    /**
+     * Adds the name and returns the relative path of the edited file.
+     *
+     * @throws UserError unless exactly one line looks like the block's opening line; the user must then add the name by
+     *     hand
+     */
     public static String add(Path directory, String name) {
         SortedMap<Path, String> texts = hclFiles(directory);
         texts.values().removeIf(text -> !HEADER.matcher(text).find());

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An immutable shell command for a remote host, whose arguments are quoted exactly once. Modules build commands, tests
- * assert on their text, and a {@link Connection} runs them. Secrets must go in {@code input}, never in arguments.
+ * An immutable shell command for a remote host, to be run by a {@link Connection}. Arguments are quoted once, when the
+ * command is created, so callers must not quote them. Secrets must go in {@code input}, never in arguments.
  *
  * @param line the rendered POSIX shell command line
  * @param mutates whether the command may modify the host; only read-only commands may run during planning

@@ -38,7 +38,7 @@ public record KnownHostsFile(List<Line> lines) {
         return read(Files.isRegularFile(file) ? UserFiles.readText(file) : "");
     }
 
-    public static KnownHostsFile read(String content) {
+    /** Parses the content of a known_hosts file. */ public static KnownHostsFile read(String content) {
         List<Line> lines = new ArrayList<>();
         String[] rawLines = content.split("\n", -1);
         for (int index = 0; index < rawLines.length; index++) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 public interface ReadOnlyConnection {
 
     /**
-     * Runs a command created with {@link Command#readOnly}. Any other command causes an {@link
+     * Runs a command created with {@link Command#readOnly} and returns its result. Any other command causes an {@link
      * IllegalArgumentException}.
      */
     CommandResult look(Command command) throws RemoteException, InterruptedException;

@@ -51,14 +51,17 @@ public record Address(String module, String kind, String name, Optional<String> 
                 module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
     }
 
-    /** Returns a lower bound that sorts before all addresses of a kind and after those of earlier kinds. */
+    /**
+     * Returns a placeholder address that sorts before all addresses of a kind and after those of earlier kinds, for
+     * range queries.
+     */
     public static Address before(String kind) {
         return of(kind, "");
     }
 
     /**
-     * Returns an upper bound for all addresses of a kind. No string sorts between the kind and the kind followed by
-     * NUL.
+     * Returns a placeholder address that sorts after all addresses of a kind and before those of later kinds, for range
+     * queries. No string sorts between the kind and the kind followed by NUL.
      */
     public static Address behind(String kind) {
         return before(kind + '\0');
@@ -103,11 +106,11 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /**
-     * Returns the address after a module has been moved. If neither module address has a key, every instance keeps its
-     * own.
+     * Returns the address that this resource has after {@code fromModule} is moved to {@code toModule}. If neither
+     * module address has a key, each module instance keeps its key.
      *
-     * @return empty if this address is not in {@code fromModule}, or if it is in one of several instances that cannot
-     *     all move to a single instance
+     * @return empty if this address is not in {@code fromModule}, or if the move would merge several module instances
+     *     into one
      */
     public Optional<Address> moved(Address fromModule, Address toModule) {
         String from = fromModule.toString();
@@ -118,7 +121,7 @@ public record Address(String module, String kind, String name, Optional<String> 
         return rest.startsWith("[") && toModule.key.isPresent() ? Optional.empty() : Optional.of(in(toModule + rest));
     }
 
-    /** Returns this address inside the given module. */
+    /** Returns a copy with another module path. */
     public Address in(String path) {
         return new Address(path, kind, name, key);
     }
@@ -212,8 +215,8 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /**
-     * Compares by identity first. The instances of a block share their strings, and parsed addresses intern theirs, so
-     * this usually suffices.
+     * Compares two strings, checking identity first. That usually suffices, because the instances of a block share
+     * their strings and parsed addresses intern theirs.
      */
     @SuppressWarnings("ReferenceEquality")
     private static int compare(String first, String other) {
@@ -236,7 +239,7 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     @Override
     public int compareTo(Address other) {
-        // Most lookups in a plan end at the identical object.
+        // Fast path: most map lookups during planning compare an address with the same object.
         if (this == other) {
             return 0;
         }

@@ -16,7 +16,11 @@ public final class AssertionCheck {
     private final RunEvaluation evaluation;
     private final boolean applied;
 
-    /** @param applied whether the run has applied its plan */
+    /**
+     * Creates the check for one run.
+     *
+     * @param applied whether the run has applied its plan
+     */
     public AssertionCheck(ExpressionSession expressions, RunEvaluation evaluation, boolean applied) {
         this.expressions = expressions;
         this.evaluation = evaluation;

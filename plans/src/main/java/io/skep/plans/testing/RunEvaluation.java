@@ -26,7 +26,11 @@ public final class RunEvaluation {
     private final List<Diagnostic> diagnostics = new ArrayList<>();
     private TestStatus status = TestStatus.PASS;
 
-    /** @param types the block types, which define the kinds of resources that one address covers */
+    /**
+     * Creates the evaluation of one run.
+     *
+     * @param types the block types, which define the kinds of resources that each block declares
+     */
     public RunEvaluation(List<Expectation> expectations, Collection<BlockType> types) {
         this.expectations = expectations;
         this.types = types;
@@ -71,8 +75,8 @@ public final class RunEvaluation {
     }
 
     /**
-     * Returns whether the named object, such as {@code check.odd}, is expected to fail. If so, marks the expectation as
-     * met.
+     * Returns whether the named object, such as {@code check.health}, is expected to fail. If so, marks the expectation
+     * as met.
      */
     public boolean acceptIfExpected(String name) {
         return markMet(expectations.stream().filter(each -> each.text().equals(name)));

@@ -23,7 +23,11 @@ public final class RunVariables {
     private final Evaluator evaluator;
     private final Diagnostics problems;
 
-    /** @param directory the topology directory, for functions that read files */
+    /**
+     * Creates an instance that adds evaluation errors to {@code problems}.
+     *
+     * @param directory the topology directory, for functions that read files
+     */
     public RunVariables(Path directory, Diagnostics problems) {
         this.evaluator = new Evaluator(Functions.in(directory));
         this.problems = problems;

@@ -39,7 +39,7 @@ public final class TestFileReader {
 
     private final Diagnostics problems;
 
-    /** @param problems collects all errors that are found */
+    /** Creates a reader that adds all errors to {@code problems}. */
     public TestFileReader(Diagnostics problems) {
         this.problems = problems;
     }

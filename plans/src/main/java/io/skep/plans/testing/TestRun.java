@@ -33,7 +33,8 @@ public record TestRun(
     public record Assertion(Expression condition, Expression message) {}
 
     /**
-     * An entry of {@code expect_failures} as written, such as {@code var.size}, {@code check.odd} or {@code host.web}.
+     * An entry of {@code expect_failures} as written, such as {@code var.size}, {@code check.health} or {@code
+     * host.web}.
      */
     public record Expectation(String text, SourceRange range) {}
 

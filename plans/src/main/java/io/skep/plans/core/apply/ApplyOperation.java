@@ -64,10 +64,10 @@ public final class ApplyOperation {
                 new StalePlanCheck(plan, digests, context.types(), new LocalPaths(context.directory()));
         try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
             State stored = loadState(plan);
-            staleCheck.check(stored);
+            staleCheck.checkLineageAndSerial(stored);
             Result refresh = refreshAsPlanned(stored, plan, staleCheck);
             State state = withUpdates(stored, plan.metadata().stateUpdates());
-            staleCheck.check(new DeferredValues(context.resolver(), refresh.outputs()::get));
+            staleCheck.checkSecrets(new DeferredValues(context.resolver(), refresh.outputs()::get));
             RefreshView view =
                     new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
             preflight.check(plan, new DefaultPreflightContext(view, new Redactor()));
@@ -89,7 +89,10 @@ public final class ApplyOperation {
         }
     }
 
-    /** Loads the state. If there is none, a plan created from a never-applied state (serial 0) initializes it. */
+    /**
+     * Loads the state. If there is none and the plan was created before the first apply (serial 0), creates an empty
+     * state with the plan's lineage.
+     */
     private State loadState(Plan plan) {
         return context.store().load().orElseGet(() -> {
             if (plan.serial() > 0) {
@@ -104,8 +107,9 @@ public final class ApplyOperation {
     private record InitialState(State stored, State afterUpdates) {}
 
     /**
-     * Refreshes before any instance is deposed, as planning did. The order matters because a service's observed state
-     * depends on which of its networks are deposed.
+     * Repeats the refresh that planning did, and rejects the plan if the results differ. Old instances are moved to
+     * their deposed addresses only after the refresh, as during planning, because a service's observed state depends on
+     * which of its networks are deposed.
      */
     private Result refreshAsPlanned(State stored, Plan plan, StalePlanCheck staleCheck) throws InterruptedException {
         List<JournalEntry.Moved> deposals = plan.deposals();
@@ -113,7 +117,7 @@ public final class ApplyOperation {
         otherUpdates.removeAll(new HashSet<>(deposals));
         State state = withUpdates(stored, otherUpdates);
         Result refresh = new Refresher(context).refresh(state, plan.desired(), plan.topology());
-        staleCheck.check(state, refresh.observed());
+        staleCheck.checkObservations(state, refresh.observed());
         deposals.forEach(move -> refresh.move(move.from(), move.to()));
         return refresh;
     }

@@ -31,8 +31,8 @@ record DefaultPreflightContext(RefreshView view, Redactor redactor) implements P
     }
 
     /**
-     * A rejected apply does not advance the serial, so only the time distinguishes its detached commands from those of
-     * the next apply.
+     * Returns an ID based on the current time. The state's serial would not be unique here, because an apply that fails
+     * its preflight checks does not increment it.
      */
     @Override
     public String stepId() {

@@ -9,10 +9,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 
 /**
- * Uploads a file that a plan will need but must not contain. The caller must ensure that the file has no effect until
- * the plan uses it.
+ * Uploads a file that a plan's steps will need but that must not be stored in the plan. The caller must ensure that the
+ * file has no effect on the host until a step uses it.
  *
- * @param readContext the context in which the host was refreshed
+ * @param readContext the context of the refresh that read the host
  */
 public record FileUploader(OperationContext context, ReadContext readContext) {
 

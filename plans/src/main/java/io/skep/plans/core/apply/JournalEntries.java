@@ -48,7 +48,7 @@ final class JournalEntries {
         Map<Address, ResourceStatus> statusByAddress = new HashMap<>();
         for (PlannedStep step : plan.steps()) {
             boolean first = statusByAddress.put(step.step().address(), step.status()) != step.status();
-            // The steps of an operation leave the resource's stored spec unchanged.
+            // Steps with the status SETTLED come from an OperationPlan. They do not start a change to the resource.
             if (first && step.status() != ResourceStatus.SETTLED) {
                 firstStepIds.add(step.id());
             }
@@ -90,9 +90,9 @@ final class JournalEntries {
     }
 
     /**
-     * Returns the refresh results to journal before the first step: the new state of resources that need no change but
-     * whose stored state is outdated, and the outputs of resources that an earlier run created but did not get to
-     * record.
+     * Returns the refresh results to journal before the first step. There are two kinds: updates for resources that
+     * need no change but whose stored values are outdated, and the outputs of resources that an earlier run created but
+     * did not record before it ended.
      */
     List<JournalEntry> refreshEntries(State state, Map<Address, Observed> observed, StoredJson json) {
         List<JournalEntry> entries = new ArrayList<>();
@@ -130,9 +130,9 @@ final class JournalEntries {
     }
 
     /**
-     * Returns an entry for outputs that the refresh found but the state is missing. This run's steps rely on them and
-     * may remove the only way to find them again: a manager whose join was never recorded may end up as the last
-     * manager.
+     * Returns an entry for outputs that the refresh found but the state is missing. They must be stored before any step
+     * runs, because a step may remove the only way to find them again. For example, a manager whose join was never
+     * recorded may be the only manager left after this apply.
      */
     private Optional<JournalEntry> unrecordedOutputs(ResourceState pending) {
         TreeMap<String, Value> newOutputs =

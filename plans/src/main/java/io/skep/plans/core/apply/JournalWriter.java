@@ -22,7 +22,8 @@ final class JournalWriter {
     private final Journal journal;
     private final StateBuilder stateBuilder;
     /**
-     * The thread that holds this lock writes all pending entries. Acquired before the monitor, never while holding it.
+     * The thread that holds this lock writes all pending entries. It must be acquired before this object's monitor,
+     * never while holding the monitor.
      */
     private final ReentrantLock writeLock = new ReentrantLock();
 
@@ -47,8 +48,8 @@ final class JournalWriter {
         private final Throwable cause;
 
         /**
-         * Returns the cause for the operation's caller to throw, or throws it if it is an {@link Error}. The next
-         * plan's refresh finds whatever is missing from the journal.
+         * Returns the cause as an unchecked exception to rethrow, or throws it if it is an {@link Error}. Changes that
+         * could not be journaled are found by the next plan's refresh.
          */
         RuntimeException unwrap() {
             if (cause instanceof Error error) {

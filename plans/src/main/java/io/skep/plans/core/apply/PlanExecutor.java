@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 
 /**
  * Executes the steps of a plan concurrently, up to a limit. A step starts once all its predecessors have completed, and
- * two steps with the same target never overlap. A failure skips the steps that depend on it and, except in a teardown,
- * every {@linkplain io.skep.plans.core.model.Step#isDisruptive disruptive} step.
+ * two steps with the same target never overlap. After a step fails, the steps that depend on it are skipped. So is
+ * every {@linkplain io.skep.plans.core.model.Step#isDisruptive disruptive} step, unless the plan has no desired
+ * resources, as in a destroy.
  *
- * <p>Steps run on virtual threads. A thread that finishes a step takes the next one, and new threads start only for
- * additional ready steps, so a chain of steps wakes no other thread. The cost is linear in the number of steps and
- * edges.
+ * <p>Steps run on virtual threads. A thread that finishes a step takes the next one, and new threads start only when
+ * more steps are ready, so sequential steps all run on one thread. The cost is linear in the number of steps and edges.
  */
 final class PlanExecutor {
     private final List<PlannedStep> steps;
@@ -35,8 +35,8 @@ final class PlanExecutor {
     private final Semaphore wakeups = new Semaphore(0);
 
     /**
-     * Deliberately not a monitor: the C2 compiler of Java 25.0.3 wrongly concludes that this object is thread-local and
-     * elides the caller's locking.
+     * An explicit lock is used instead of {@code synchronized}, because the C2 compiler of Java 25.0.3 wrongly
+     * concludes that this object is thread-local and removes the calling thread's synchronization.
      */
     private final ReentrantLock lock = new ReentrantLock();
 

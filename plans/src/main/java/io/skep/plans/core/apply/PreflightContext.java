@@ -3,7 +3,7 @@ package io.skep.plans.core.apply;
 import io.skep.plans.apply.ApplyContext;
 
 /**
- * The context in which preflight checks run. A check may stage what the steps will need, such as package lists and
+ * The context in which preflight checks run. A check may fetch what the steps will need, such as package lists and
  * downloads, because some failures cannot be detected otherwise. It must not change anything that the plan manages.
  */
 public interface PreflightContext extends ApplyContext {

@@ -30,12 +30,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Rebuilds a state from the real infrastructure, without changing anything. It lists the resources labeled with the
- * topology's name, refreshes everything in the topology or the state, lists again to find what only the refresh made
- * reachable, adopts the resources that belong to this state, and reports on the rest.
+ * Rebuilds a lost or damaged state from the real infrastructure, without modifying the infrastructure.
+ *
+ * <ol>
+ * <li>Lists the resources that are labeled with the topology's name.
+ * <li>Refreshes every resource in the topology or the state.
+ * <li>Lists again, because the refresh may have made more resources reachable.
+ * <li>Adopts the resources that belong to this state, and reports the others.
+ * </ol>
  *
  * <p>Adopted resources are stored as partially created, so the next plan refreshes them and the next apply completes
- * them. The next plan destroys those that are no longer in the topology.
+ * them. Those that are no longer in the topology are destroyed instead.
  */
 public final class RecoverOperation {
     private final OperationContext context;
@@ -109,8 +114,8 @@ public final class RecoverOperation {
     }
 
     /**
-     * Lists the labeled resources of every type. Failures are reported only on request, because the first pass may fail
-     * for lack of what the refresh finds later.
+     * Lists the labeled resources of every type. The first listing does not report failures, because it may need
+     * outputs that only the later refresh provides.
      */
     private List<OwnedResource> listOwned(RefreshView view, boolean reportFailures) throws InterruptedException {
         List<OwnedResource> all = new ArrayList<>();

@@ -5,12 +5,12 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
- * The result of a recovery. None of it has been written yet.
+ * The result of {@link RecoverOperation}. The caller is responsible for saving the state.
  *
- * @param state the state to store
+ * @param state the recovered state
  * @param adopted the existing resources that were missing from the state and have been added; the next apply reconciles
  *     them with the topology
- * @param findings sentences for the user about what could not be determined or does not match the state
+ * @param findings messages for the user about what could not be determined or does not match the state
  */
 public record RecoveryResult(State state, List<Address> adopted, List<String> findings) {
     public RecoveryResult {

@@ -42,8 +42,8 @@ final class StalePlanCheck {
         this.digests = digests;
     }
 
-    /** Checks the state's lineage and serial. Needs no refresh. */
-    void check(State state) {
+    /** Checks that the state has the lineage and serial that the plan was created for. Can run before the refresh. */
+    void checkLineageAndSerial(State state) {
         if (!state.lineage().equals(plan.lineage())) {
             throw new StalePlanException("The plan was created for a different state than the one in this directory."
                     + " Run `skep plan` in the directory that you want to apply to.");
@@ -55,11 +55,13 @@ final class StalePlanCheck {
     }
 
     /**
-     * Checks that every resource is observed as it was at plan time. A resource that the plan creates may have
-     * progressed since then, because hosts boot and the detached commands of a killed run keep running. Its steps check
-     * for that themselves, so only a foreign resource in its place makes the plan stale.
+     * Checks that the refresh observed every resource as it was at plan time.
+     *
+     * <p>A resource that the plan creates is allowed to differ, because hosts finish booting and the detached commands
+     * of a killed run keep running, and its steps handle that. Such a resource makes the plan stale only if an object
+     * that this state does not own has taken its name.
      */
-    void check(State state, SortedMap<Address, Observed> observed) {
+    void checkObservations(State state, SortedMap<Address, Observed> observed) {
         Set<Address> created = plan.changes().stream()
                 .filter(Change.Create.class::isInstance)
                 .map(Change::address)
@@ -86,7 +88,10 @@ final class StalePlanCheck {
         }
     }
 
-    /** Compares fingerprints. Plans saved by earlier releases have fingerprints of absolute paths, which also match. */
+    /**
+     * Returns whether an observation has the planned fingerprint. Earlier releases computed a host's fingerprint with
+     * absolute paths in its outputs, so that form is accepted too.
+     */
     private boolean matches(Address address, String fingerprint, Observed observed) {
         return fingerprint.equals(ObservedFingerprint.of(observed, digests))
                 || (address.kind().equals("host")
@@ -114,7 +119,7 @@ final class StalePlanCheck {
     }
 
     /** Checks that every sensitive variable has the value that it had at plan time. */
-    void check(DeferredValues deferredValues) {
+    void checkSecrets(DeferredValues deferredValues) {
         for (Resource resource : plan.desired().values()) {
             if (!hasSameSecrets(resource.spec(), deferredValues)) {
                 throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address()

@@ -12,8 +12,8 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * Hands out the steps that are ready: their predecessors have completed and their target is free. Steps earlier in the
- * plan go first. Not thread-safe.
+ * A queue of the steps that are ready to run: their predecessors have completed, and no running step has the same
+ * target. Steps earlier in the plan go first. Not thread-safe.
  */
 final class StepQueue {
     private final List<PlannedStep> steps;
@@ -39,7 +39,10 @@ final class StepQueue {
         }
     }
 
-    /** Returns the next ready step, which holds its target until it is released. */
+    /**
+     * Removes and returns the next ready step. No other step with the same target is returned until {@link #release} is
+     * called.
+     */
     Optional<PlannedStep> take() {
         while (!candidates.isEmpty()) {
             int index = candidates.remove();
@@ -64,7 +67,7 @@ final class StepQueue {
         }
     }
 
-    /** Marks a step as completed, which makes ready the steps that were waiting only for it. */
+    /** Marks a step as completed. Each successor that has no other unfinished predecessor becomes ready. */
     void markCompleted(PlannedStep step) {
         for (int index : successors.getOrDefault(step.id(), List.of())) {
             PlannedStep successor = steps.get(index);

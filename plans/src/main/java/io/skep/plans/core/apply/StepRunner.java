@@ -71,7 +71,7 @@ final class StepRunner {
         record Interrupted(PlannedStep step) implements Outcome {}
 
         /** Writing the journal failed, so no further step may run. */
-        record JournalFailed(PlannedStep step, Throwable causeOf) implements Outcome {}
+        record JournalFailed(PlannedStep step, Throwable cause) implements Outcome {}
     }
 
     StepRunner(
@@ -122,8 +122,9 @@ final class StepRunner {
     }
 
     /**
-     * Waits until the outcomes of all steps so far are durable, and returns the cause if the journal fails. The
-     * executor calls this when a thread finds no next step, because starting one would have flushed the journal.
+     * Waits until the outcomes of all steps so far are durable, and returns the cause if the journal cannot be written.
+     * Outcomes are normally written together with the start of the next step, so the executor calls this when there is
+     * no next step.
      */
     Optional<Throwable> flush() {
         try {
@@ -231,8 +232,8 @@ final class StepRunner {
     }
 
     /**
-     * Returns an ID that stays the same when this step is resumed after a crash or a lost connection, and differs for
-     * every new operation.
+     * Returns the ID for a step's detached commands. It stays the same when the step is resumed after a crash or a lost
+     * connection, and changes when the step is started over.
      */
     private String detachedId(PlannedStep planned) {
         long since = journal.resourceState(planned.step().address())

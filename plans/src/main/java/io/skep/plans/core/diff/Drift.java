@@ -26,7 +26,7 @@ public final class Drift {
         List<Change> drift = new ArrayList<>();
         for (ResourceState stored : inputs.state().resources().values()) {
             if (!stored.isPending() && selected.contains(stored.address())) {
-                drift.addAll(detect(inputs, stored));
+                drift.addAll(detectForResource(inputs, stored));
             }
         }
         return drift;
@@ -39,7 +39,7 @@ public final class Drift {
         return new Difference(correction.path(), stored, observed, false);
     }
 
-    private static List<Change> detect(PlanInputs inputs, ResourceState stored) {
+    private static List<Change> detectForResource(PlanInputs inputs, ResourceState stored) {
         Address address = stored.address();
         Entries spec = stored.spec();
         return switch (inputs.observed(address)) {

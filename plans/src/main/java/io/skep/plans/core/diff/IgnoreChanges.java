@@ -20,7 +20,7 @@ public final class IgnoreChanges {
     public static Entries apply(Lifecycle lifecycle, Entries desired, Entries stored, Entries observed) {
         Entries result = desired;
         for (List<String> path : ignoredPaths(lifecycle, desired, stored)) {
-            result = apply(result, stored, observed, path);
+            result = keepCurrentValue(result, stored, observed, path);
         }
         return result;
     }
@@ -37,8 +37,8 @@ public final class IgnoreChanges {
     }
 
     /**
-     * Formats a path as in a {@link Difference}. Its segments keep their {@code .name} or {@code ["key"]} spelling,
-     * although both select the same entry of a spec.
+     * Joins path segments into the format of {@link Difference#path}. Each segment keeps its {@code .name} or {@code
+     * ["key"]} form, although both forms select the same entry of a spec.
      */
     private static String format(List<String> path) {
         return String.join("", path).substring(1);
@@ -53,7 +53,7 @@ public final class IgnoreChanges {
         return keys.stream().map(key -> List.of("." + key)).toList();
     }
 
-    private static Entries apply(Entries desired, Entries stored, Entries observed, List<String> path) {
+    private static Entries keepCurrentValue(Entries desired, Entries stored, Entries observed, List<String> path) {
         String key = keyOf(path.getFirst());
         if (path.size() == 1) {
             Value storedValue = stored.get(key);
@@ -62,7 +62,7 @@ public final class IgnoreChanges {
             Value result = secret ? storedValue : observed.get(key);
             return desired.with(key, result);
         }
-        Entries inner = apply(
+        Entries inner = keepCurrentValue(
                 Differ.asEntries(desired.get(key)),
                 Differ.asEntries(stored.get(key)),
                 Differ.asEntries(observed.get(key)),

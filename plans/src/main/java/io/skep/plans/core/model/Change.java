@@ -22,8 +22,8 @@ public sealed interface Change {
     }
 
     /**
-     * Creates the resource. {@code resumed} is true if it already exists, because an interrupted run left it or it
-     * predates skep.
+     * Creates the resource. {@code resumed} is true if the resource already exists and only needs to be completed,
+     * because an earlier run was interrupted or it was set up without skep.
      */
     record Create(Address address, Entries after, boolean resumed) implements Change {
         @Override
@@ -86,7 +86,10 @@ public sealed interface Change {
 
     /** Destroys the resource. {@code reason} explains why to the user. */
     record Delete(Address address, Entries before, String reason) implements Change {
-        /** Saved plans identify the deletion of a deposed instance by this exact text, so it must not change. */
+        /**
+         * The reason for deleting a deposed instance. Saved plans store this exact text and {@link #isDeposed} compares
+         * against it, so it must not change.
+         */
         private static final String DEPOSED_REASON = "another was made for it";
 
         /** Creates the deletion of a deposed instance. */
@@ -94,7 +97,9 @@ public sealed interface Change {
             return new Delete(address, before, DEPOSED_REASON);
         }
 
-        /** Returns whether this deletes a deposed instance. Its replacement may never have been created. */
+        /**
+         * Returns whether this deletes a deposed instance. If so, callers must not assume that its replacement exists.
+         */
         public boolean isDeposed() {
             return reason.equals(DEPOSED_REASON);
         }

@@ -5,8 +5,8 @@ import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
 /**
- * Provides the registry credentials stored on this machine. Wired by the composition root, and used both during
- * planning and by steps. Thread-safe.
+ * Provides the image registry credentials stored on the local machine. Used both during planning and by steps.
+ * Thread-safe.
  */
 @FunctionalInterface
 public interface CredentialStore {

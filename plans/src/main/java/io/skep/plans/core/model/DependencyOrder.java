@@ -26,7 +26,7 @@ public record DependencyOrder(List<Address> order, Optional<List<Address>> cycle
     private record Frame(Address address, Iterator<Address> remaining) {}
 
     /** Sorts resources by their dependencies. Iterative, so a long chain cannot overflow the stack. */
-    public static DependencyOrder order(SortedMap<Address, SortedSet<Address>> dependencies) {
+    public static DependencyOrder of(SortedMap<Address, SortedSet<Address>> dependencies) {
         Map<Address, SortedSet<Address>> unvisited = new HashMap<>(dependencies);
         Set<Address> visiting = new HashSet<>();
         List<Address> order = new ArrayList<>(dependencies.size());

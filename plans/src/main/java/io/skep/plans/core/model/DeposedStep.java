@@ -7,8 +7,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * Wraps a step that destroys a deposed instance, whose original address now belongs to its replacement. The wrapped
- * step must identify the instance by its own components, not by what is known about that address.
+ * Wraps a step that destroys a deposed instance: the old instance in a create-before-destroy replacement. The original
+ * address now belongs to the new instance, so the wrapped step must use the IDs in its own fields and must not look up
+ * the outputs of that address.
  *
  * @param address the address under which the deposed instance is stored
  */

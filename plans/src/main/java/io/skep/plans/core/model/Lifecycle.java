@@ -47,8 +47,8 @@ public record Lifecycle(
     }
 
     /**
-     * Returns a copy with other ignored attributes. Used for a nested part of a block that is a resource of its own, to
-     * which only the paths inside that part apply.
+     * Returns a copy with other ignored attributes. Used when a nested block is planned as a separate resource, which
+     * inherits only the ignored paths inside that block.
      */
     public Lifecycle withIgnored(boolean all, List<List<String>> paths) {
         return new Lifecycle(

@@ -4,8 +4,8 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 
 /**
- * Thrown when only some locations could be queried for owned resources. Carries the resources that were found in the
- * others.
+ * Thrown by {@link ResourceType#listOwned} when some locations, such as cloud regions, could not be queried. Carries
+ * the resources that were found in the other locations.
  */
 public final class PartialListException extends RemoteException {
     private static final long serialVersionUID = 1L;

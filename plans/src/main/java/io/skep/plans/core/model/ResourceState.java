@@ -10,13 +10,14 @@ import java.util.TreeSet;
 /**
  * The stored state of one resource.
  *
- * @param spec the last spec that was fully applied. During a create or update, the new spec is laid over it, so that
+ * @param spec the last spec that was fully applied. During a create or update, the new spec is merged into it, so that
  *     skep remembers every attribute that it has set until the attribute is removed.
- * @param outputs the values learned about the resource, such as IDs and addresses
- * @param dependencies its dependencies at that time, which order its destruction once it is no longer in the topology
+ * @param outputs the values that the resource reported, such as IDs and addresses
+ * @param dependencies its dependencies when it was last applied; they determine the order of destruction once it is no
+ *     longer in the topology
  * @param status the status of the last change to it
- * @param pendingSerial the serial of the apply that started the pending change, or 0 if there is none or one of its own steps
- *     failed. A resumed step uses it to find its detached commands.
+ * @param pendingSerial the serial of the apply that started the pending change, which a resumed step uses to find its
+ *     detached commands; 0 if no change is pending or one of the resource's steps failed
  */
 public record ResourceState(
         Address address,

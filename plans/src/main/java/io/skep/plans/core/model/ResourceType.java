@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Implements one kind of resource: its schema, how to read it, and the steps that create, update and destroy it. Each
- * type has its own package in a module and one entry in that module's list of types.
+ * type has its own package and is registered in its module's list of types.
  *
  * <p>Implementations must be stateless, because several threads call them at once.
  */
@@ -83,10 +83,10 @@ public interface ResourceType {
     }
 
     /**
-     * Returns the steps that must run before a dependency is changed, because the resource relies on it in the
-     * meantime. For example, a swarm node is drained before its engine is changed. They become the first steps of the
-     * resource's own update. If the resource exists but its creation was interrupted, the planned change is a create
-     * and they become the first steps of that. Returns none by default. Has no side effects.
+     * Returns the steps that prepare a resource for a change to one of its dependencies. For example, a swarm node is
+     * drained before its engine is changed. The steps run before the dependency's change, as the first steps of the
+     * resource's own update, or of its create if an interrupted creation is being resumed. Returns none by default. Has
+     * no side effects.
      *
      * @param change the change to the resource itself
      * @param dependencyChange the change to the dependency

@@ -14,12 +14,12 @@ import io.skep.plans.text.value.Value.Entries;
  */
 public interface Step {
 
-    /** Returns the resource whose change this step belongs to. */
+    /** Returns the address of the resource that this step changes. */
     Address address();
 
     /**
-     * Returns what this step needs exclusive use of: two steps with the same target never run at once. Usually the
-     * host, otherwise the step's own address.
+     * Returns the address that this step needs exclusive access to: two steps with the same target never run at once.
+     * This is usually the host, and otherwise the step's own address.
      */
     Address target();
 

@@ -4,7 +4,7 @@ import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
 
-/** The steps of a plan and the ordering edges between them, to which each {@link OrderRule} may add. */
+/** The steps of a plan and the edges that order them. Each {@link OrderRule} may add edges. */
 public interface StepGraph {
 
     /** A step in the graph. Its {@code id} is unique in the plan and the same for the same inputs. */
@@ -23,8 +23,7 @@ public interface StepGraph {
     void orderAfter(Node later, Node earlier);
 
     /**
-     * Orders each of the {@code later} steps after {@code earlier}, except those that {@code earlier} already comes
-     * after.
+     * Orders each of the {@code later} steps after {@code earlier}. Skips any step for which that would create a cycle.
      */
     default void orderAllAfter(Collection<Node> later, Node earlier) {
         for (Node node : later) {

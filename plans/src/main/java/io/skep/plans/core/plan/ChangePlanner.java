@@ -249,11 +249,11 @@ final class ChangePlanner {
                 resource.dependencies().stream().anyMatch(dependency -> diagnostics.containsKey(dependency));
         ResourceStatus status =
                 inputs.stored(address).map(ResourceState::status).orElse(ResourceStatus.MAKING);
-        // A resource that was never fully created may be on a host that is still booting. Its steps wait for the host
-        // and report it if it never responds.
+        // An unreachable resource that was never fully created is not an error, because its host may still be booting.
+        // Its steps wait for the host and fail if it never responds.
         if (!dependencyChanges && status != ResourceStatus.MAKING) {
             if (!dependencyReported) {
-                diagnostics.put(address, handleUnreachable(address, reason, resource));
+                diagnostics.put(address, unreachableError(address, reason, resource));
             } else {
                 diagnostics.put(
                         address,
@@ -265,7 +265,7 @@ final class ChangePlanner {
         if (dependencyRecreated
                 && status != ResourceStatus.MAKING
                 && inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
-            diagnostics.put(address, handleUnreachable(address, reason, resource));
+            diagnostics.put(address, unreachableError(address, reason, resource));
             return new Change.NoOp(address);
         }
         unrefreshed.add(address);
@@ -282,7 +282,7 @@ final class ChangePlanner {
         return new Change.Create(address, spec, inState && !dependencyRecreated);
     }
 
-    private static Diagnostic handleUnreachable(Address address, String reason, Resource resource) {
+    private static Diagnostic unreachableError(Address address, String reason, Resource resource) {
         return Diagnostic.error("Resource is unreachable", address + " (" + resource.location() + "): " + reason + ".")
                 .withHint(
                         "Fix the connection and run `skep plan` again, or remove the resource from the topology to destroy it.");

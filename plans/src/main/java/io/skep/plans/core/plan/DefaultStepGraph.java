@@ -63,7 +63,7 @@ final class DefaultStepGraph implements StepGraph {
     @Override
     public void orderAllAfter(Collection<Node> later, Node earlier) {
         // Adding successors does not change a step's predecessors, so they are computed only once.
-        BitSet ancestors = predecessorsOf(indexOf(earlier), /* goal= */ -1);
+        BitSet ancestors = ancestorsOf(indexOf(earlier), /* goal= */ -1);
         for (Node node : later) {
             int index = indexOf(node);
             if (index != indexOf(earlier) && !ancestors.get(index)) {
@@ -75,13 +75,13 @@ final class DefaultStepGraph implements StepGraph {
     @Override
     public boolean comesAfter(Node later, Node earlier) {
         int goal = indexOf(earlier);
-        return predecessorsOf(indexOf(later), goal).get(goal);
+        return ancestorsOf(indexOf(later), goal).get(goal);
     }
 
     /**
      * Returns the transitive predecessors of a step. Stops early, with a partial result, once it finds {@code goal}.
      */
-    private BitSet predecessorsOf(int index, int goal) {
+    private BitSet ancestorsOf(int index, int goal) {
         BitSet visited = new BitSet();
         Deque<Integer> queue = new ArrayDeque<>(predecessors.get(index));
         while (!queue.isEmpty()) {

@@ -93,8 +93,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         }
 
         /**
-         * Moves a deposed instance that is desired again back to its address. Its unfinished replacement is deposed
-         * instead, to be destroyed.
+         * Restores a deposed instance to its original address if the topology asks for it again, for example because
+         * the user reverted a change. The unfinished replacement is deposed in its place and will be destroyed.
          */
         private void restoreDeposed(StateBuilder builder, List<JournalEntry> entries) {
             for (ResourceState stored : state.resources().values()) {
@@ -134,7 +134,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         }
 
         /**
-         * Returns whether the move renames a block that is not a resource itself, and so has no state entry to move.
+         * Returns whether the move renames a block that only generates other resources, such as a stack. Such a block
+         * has no state entry to move.
          */
         private boolean renamesParts(Move move) {
             return !move.from().isModule()

@@ -30,8 +30,8 @@ final class ObservedOverlay {
     }
 
     /**
-     * Splits a path into names and keys. Stops at the first list index, because a list that differs is replaced as a
-     * whole.
+     * Splits a path into names and keys. Stops at the first list index, which is returned as an empty segment, because
+     * a list that differs is replaced as a whole.
      */
     private static List<String> segments(String path) {
         List<String> segments = new ArrayList<>();

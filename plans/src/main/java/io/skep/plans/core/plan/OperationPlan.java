@@ -10,8 +10,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Wraps an operation on existing resources in a plan without changes. Its steps are journaled and displayed like those
- * of any other plan. They leave the stored specs unchanged; only the outputs that they return are stored.
+ * Builds the plan for a command that acts on the swarm directly instead of applying the topology, such as draining a
+ * node.
+ *
+ * <p>The plan has steps but no resource changes. Using a plan lets {@code ApplyOperation} lock the state, journal the
+ * steps and report their progress as usual. The outputs that the steps return are saved in the state; the stored specs
+ * stay unchanged.
  */
 public final class OperationPlan {
 

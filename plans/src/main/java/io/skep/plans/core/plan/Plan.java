@@ -92,8 +92,8 @@ public record Plan(
     }
 
     /**
-     * Returns the state updates that depose old instances for create-before-destroy replacements: the last move of each
-     * replaced address.
+     * Returns the state updates that move old instances to their deposed addresses for create-before-destroy
+     * replacements. If a replaced address is moved more than once, only its last move is returned.
      */
     public List<JournalEntry.Moved> deposals() {
         Set<Address> replaced = new HashSet<>();

@@ -36,8 +36,8 @@ public final class PlanFile {
     }
 
     /**
-     * Returns the {@code checksum} in the plan's file, by which a journal refers to the plan. {@code json} must be set
-     * up for the plan's own lineage.
+     * Returns the checksum that the plan's file contains. A journal uses it to identify the plan. {@code json} must
+     * have been created with the plan's lineage.
      */
     public static String checksum(Plan plan, StoredJson json) {
         return DOCUMENT.checksum(plan, json);

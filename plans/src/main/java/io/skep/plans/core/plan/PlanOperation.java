@@ -38,7 +38,10 @@ public final class PlanOperation {
         }
     }
 
-    /** Loads the state or initializes it. The first plan fixes the lineage, so that a repeated plan is identical. */
+    /**
+     * Loads the state, or creates an empty one. Creating it now stores the lineage, so that planning again produces an
+     * identical plan.
+     */
     private State loadOrInitializeState(Topology topology) {
         return context.store()
                 .load()

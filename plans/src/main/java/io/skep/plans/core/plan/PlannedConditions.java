@@ -21,12 +21,12 @@ import java.util.function.UnaryOperator;
  * Evaluates conditions and checks as far as their values are known at plan time. A failed resource condition is an
  * error; a failed check is a warning.
  *
- * @param resolveKnown resolves every part of a value that is known at plan time
+ * @param valueResolver resolves every part of a value that is known at plan time
  * @param failedConditions additionally collects the errors by resource
  */
 record PlannedConditions(
         Directives directives,
-        UnaryOperator<Value> resolveKnown,
+        UnaryOperator<Value> valueResolver,
         Diagnostics diagnostics,
         SortedMap<Address, List<Diagnostic>> failedConditions) {
 
@@ -69,9 +69,10 @@ record PlannedConditions(
     }
 
     /**
-     * Evaluates and returns the checks, with a warning for each failure. An output's precondition rejects the plan if
-     * it already fails. If it is known only after apply, it becomes a check, because there is nothing left to stop by
-     * then.
+     * Evaluates and returns the checks, with a warning for each failure.
+     *
+     * <p>Also evaluates the preconditions of outputs. One that already fails rejects the plan. One that is known only
+     * after apply is returned as a check, because by then it can only produce a warning.
      */
     List<Check> evaluateChecks() {
         List<Check> checks = new ArrayList<>(
@@ -98,6 +99,6 @@ record PlannedConditions(
 
     private Condition resolveKnown(Condition condition) {
         return new Condition(
-                resolveKnown.apply(condition.value()), resolveKnown.apply(condition.message()), condition.location());
+                valueResolver.apply(condition.value()), valueResolver.apply(condition.message()), condition.location());
     }
 }

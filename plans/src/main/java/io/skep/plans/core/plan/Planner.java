@@ -80,7 +80,7 @@ public final class Planner {
                 resolver,
                 options,
                 topology.directives());
-        DependencyOrder dependencyOrder = DependencyOrder.order(initialInputs.desiredDependencies());
+        DependencyOrder dependencyOrder = DependencyOrder.of(initialInputs.desiredDependencies());
         dependencyOrder.cycle().ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, desired)));
         ChangePlanner changes = new ChangePlanner(initialInputs);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
@@ -211,7 +211,7 @@ public final class Planner {
                     "-refresh-only cannot be combined with -refresh=false, which skips the refresh."));
         }
         options.replaces().stream()
-                .filter(text -> topology.resources().keySet().stream().anyMatch(item -> item.isBelow(text)))
+                .filter(text -> topology.resources().keySet().stream().anyMatch(resource -> resource.isBelow(text)))
                 .forEach(module -> diagnostics.add(Diagnostic.error(
                                 "Cannot replace a module",
                                 "-replace accepts only resources, but " + module + " is a module.")
@@ -235,11 +235,11 @@ public final class Planner {
                                                         + ") is not a resource itself, so the resources that it defines would still be destroyed.")
                                         .withHint(
                                                 "Write a removed block for each of its resources. Run `skep state list` to see them.")));
-        topology.directives().imports().forEach((address, item) -> {
+        topology.directives().imports().forEach((address, importBlock) -> {
             if (!topology.resources().containsKey(address)) {
                 diagnostics.add(Diagnostic.error(
                                 "Import target is not declared",
-                                "Cannot import \"" + item.id() + "\" as " + address + " (" + item.location()
+                                "Cannot import \"" + importBlock.id() + "\" as " + address + " (" + importBlock.location()
                                         + "), because the topology declares no such resource.")
                         .withHint("Add a block with the resource's desired configuration."));
             }

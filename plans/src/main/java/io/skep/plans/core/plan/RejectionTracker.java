@@ -8,8 +8,8 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import java.util.List;
 
 /**
- * Wraps the ordering rules of all modules and tracks whether one of them rejected the plan, which has its own exit
- * code.
+ * Wraps the order rules and records whether any of them rejected the plan, so that the CLI can exit with the dedicated
+ * exit code.
  */
 public final class RejectionTracker {
     private final List<OrderRule> rules;

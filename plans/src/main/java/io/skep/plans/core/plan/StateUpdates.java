@@ -60,8 +60,8 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
     }
 
     /**
-     * Returns an entry for a resource that was found only by its labels, which must be in the state before it can be
-     * deposed.
+     * Returns an entry that adds a resource to the state if the refresh found it by its labels only. It must be in the
+     * state before it can be deposed.
      */
     private Optional<JournalEntry> entryIfUntracked(Address address, Change.Replace replace) {
         return inputs.desired(address)
@@ -100,14 +100,14 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
         List<JournalEntry> entries = new ArrayList<>();
         for (ResourceState stored : inputs.state().resources().values()) {
             if (!stored.isPending() && selected.contains(stored.address())) {
-                refreshEntries(stored, differences.getOrDefault(stored.address(), List.of()))
+                refreshEntry(stored, differences.getOrDefault(stored.address(), List.of()))
                         .ifPresent(entries::add);
             }
         }
         return entries;
     }
 
-    private Optional<JournalEntry> refreshEntries(ResourceState stored, List<Difference> differences) {
+    private Optional<JournalEntry> refreshEntry(ResourceState stored, List<Difference> differences) {
         Address address = stored.address();
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, Entries outputs) -> {

@@ -12,7 +12,10 @@ import io.skep.plans.core.state.State;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads the current state of every resource in the state. Does not plan, write or take the lock. */
+/**
+ * Reads every resource that the state lists from the real infrastructure, and reports any drift. Used by commands such
+ * as {@code skep status}. It does not create a plan, save anything or lock the state.
+ */
 public final class RefreshOperation {
     private final OperationContext context;
 
@@ -20,7 +23,10 @@ public final class RefreshOperation {
         this.context = context;
     }
 
-    /** Runs the refresh. An unreachable resource is reported as such and does not cause a failure. */
+    /**
+     * Reads the resources and waits for all reads to finish. A resource that cannot be reached is returned as
+     * unreachable and does not fail the refresh.
+     */
     public RefreshResult run(State state) throws InterruptedException {
         Refresher refresher = new Refresher(context);
         Result refresh = refresher.refresh(state, new TreeMap<>(), state.topology());

@@ -16,9 +16,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Schedules the reads of one refresh: each resource is read once, after its dependencies, and earlier ones in the order
- * go first. A worker that finishes a read takes the next one itself and wakes other workers only for additional ready
- * reads, so a chain of thousands wakes none. An instance can be used only once.
+ * Schedules the reads of one refresh. Each resource is read once, after its dependencies; among the ready resources,
+ * the earliest in the given order goes first. A worker that finishes a read takes the next one itself and wakes other
+ * workers only if more reads are ready, which avoids a thread switch for each link of a long dependency chain. An
+ * instance can be used only once.
  */
 final class RefreshQueue {
     private final List<Address> order;
@@ -63,7 +64,7 @@ final class RefreshQueue {
     void readAll(int parallelism, Consumer<Address> reader) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         while (threads.size() < Math.min(parallelism, order.size())) {
-            threads.add(Thread.ofVirtual().name("look").start(() -> runWorker(reader)));
+            threads.add(Thread.ofVirtual().name("refresh").start(() -> runWorker(reader)));
         }
         try {
             for (Thread thread : threads) {

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The result of refreshing every resource in the state.
+ * The result of a {@link RefreshOperation}.
  *
- * @param observed the observed state of each resource
- * @param drift the differences from the stored state, each an update from the stored to the observed values or a delete
+ * @param observed what was observed for each resource
+ * @param drift the changes made outside skep: an update from the stored to the observed values, or a delete if the
+ *     resource no longer exists
  * @param context a context for further reads
  */
 public record RefreshResult(SortedMap<Address, Observed> observed, List<Change> drift, ReadContext context) {

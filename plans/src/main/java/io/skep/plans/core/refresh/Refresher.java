@@ -30,8 +30,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads every resource in the topology or the state, concurrently and in dependency order. Never changes anything. A
- * read that fails unexpectedly counts as unreachable, never as absent.
+ * Reads every resource that the topology or the state lists from the real infrastructure, concurrently and in
+ * dependency order. Never changes anything. A read that fails unexpectedly counts as unreachable, never as absent.
  */
 public final class Refresher {
     private final OperationContext context;
@@ -123,7 +123,7 @@ public final class Refresher {
         Result refresh() throws InterruptedException {
             state.resources().forEach((address, stored) -> outputs.merge(address, stored.outputs()));
             SortedMap<Address, SortedSet<Address>> dependencies = dependencies();
-            List<Address> order = DependencyOrder.order(dependencies).order();
+            List<Address> order = DependencyOrder.of(dependencies).order();
             if (context.parallelism() == 1) {
                 readSequentially(order);
             } else {

@@ -1,4 +1,4 @@
-/** Reads the current state of resources, in parallel and without changing anything. */
+/** Reads resources from the real infrastructure, in parallel and without changing anything. */
 @NullMarked
 package io.skep.plans.core.refresh;
 

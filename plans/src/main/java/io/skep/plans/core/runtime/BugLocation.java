@@ -10,8 +10,8 @@ public final class BugLocation {
     private BugLocation() {}
 
     /**
-     * Returns the innermost of skep's own stack frames as {@code  (at Class.method:line, called from ...)}, or an empty
-     * string if there are none.
+     * Returns the innermost of skep's own stack frames as {@code (at Class.method:line, called from ...)} with a
+     * leading space, or an empty string if there are none.
      */
     public static String describe(RuntimeException bug) {
         return Arrays.stream(bug.getStackTrace())

@@ -15,12 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The dependencies and settings that every operation needs. Created once, by the composition root.
+ * The dependencies and settings that the plan, apply, refresh and recover operations share.
  *
  * @param directory the topology's directory
  * @param dataDirectory the directory for skep's own files for this topology
  * @param rules the order rules, in the order in which they are applied
- * @param credentials the registry credentials stored on this machine
+ * @param credentials the registry credentials stored on the local machine
  * @param environment looks up the environment variables with which skep was started
  * @param lineageGenerator generates the UUID of a new state
  * @param parallelism the maximum number of concurrent reads or steps

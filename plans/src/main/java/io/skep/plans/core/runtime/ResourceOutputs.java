@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Tracks the latest outputs of every resource that is in the state, in progress or observed. Thread-safe. */
+/**
+ * Tracks the latest outputs of every resource that is in the state, is being created, or was found by the refresh.
+ * Thread-safe.
+ */
 public final class ResourceOutputs {
     private final ConcurrentSkipListMap<Address, Entries> outputs = new ConcurrentSkipListMap<>();
     /** The results of earlier queries, kept up to date as outputs change. Guarded by {@code this}. */

@@ -5,8 +5,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Counts the user's requests to stop. After the first request, no step starts and waits are interrupted; the second
- * request interrupts every step. May be called from any thread, including a signal handler.
+ * Counts the user's requests to stop, such as Ctrl-C. After the first request, no new step starts and steps that are
+ * only waiting are interrupted. The second request interrupts every step. May be called from any thread, including a
+ * signal handler.
  */
 public final class StopSignal {
     private final Set<Thread> waitingThreads = new HashSet<>();

@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Binds a plan to the workspace that it was created in. The workspace is an input of the topology, so it is saved among the sources. */
+/**
+ * Ties a saved plan to the workspace that it was created in, so that it cannot be applied in another. The workspace's
+ * name is saved in the plan as an extra source file.
+ */
 public final class PlanWorkspace {
 
     /**
-     * The source name under which the workspace is saved; no topology file can have it. Plans of the default workspace,
-     * and those of earlier releases, have no such source.
+     * The name of the extra source file. No topology file can have this name. The file is absent from plans of the
+     * default workspace and from plans saved by earlier releases.
      */
     private static final String SOURCE = ".skep/workspace";
 
@@ -47,7 +50,10 @@ public final class PlanWorkspace {
         }
     }
 
-    /** Derives the workspace from a topology's name, which ends with the workspace unless that is the default one. */
+    /**
+     * Derives the workspace from the topology name in a plan. Outside the default workspace, that name ends with a dash
+     * and the workspace's name.
+     */
     private static String workspaceFromName(String plannedName, StateSettings selected) {
         if (!selected.name().declared()) {
             return plannedName.endsWith("-" + selected.workspace()) ? selected.workspace() : Workspace.DEFAULT;

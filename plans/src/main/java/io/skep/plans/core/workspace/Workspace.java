@@ -59,7 +59,7 @@ public record Workspace(String name, Path skepDirectory) {
         return name.equals(DEFAULT);
     }
 
-    /** Returns the workspaces that have a directory in this checkout, in order. */
+    /** Returns the sorted names of the default workspace and of every workspace that has a local directory. */
     public SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>();
         names.add(DEFAULT);
