@@ -43,7 +43,7 @@ public record Attribute(
         return new Attribute(name, type, required, otherwise, true, since, meaning);
     }
 
-    /** Returns a copy that is supported from the given version on. */
+    /** Returns a copy that requires at least the given version of the target system. */
     public Attribute since(String version) {
         return new Attribute(name, type, required, otherwise, replaces, Optional.of(version), meaning);
     }

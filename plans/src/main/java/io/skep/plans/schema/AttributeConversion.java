@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 
 /**
  * Converts an attribute value to the canonical form of its type, or reports what was expected and what was found.
- * Unknown values pass through unchanged. Sensitive values are converted inside their wrapper and never quoted. Callers
- * must run the conversion again once unknown and sensitive values have been computed during apply.
+ * Unknown values pass through unchanged. A sensitive value is converted and stays sensitive, and error messages never
+ * show it. Callers must run the conversion again once unknown and sensitive values have been computed during apply.
  */
 public final class AttributeConversion {
 
@@ -109,7 +109,7 @@ public final class AttributeConversion {
         }
         String expected = choices.stream()
                 .map(ValuePrinter::quote)
-                .reduce((left, allValid) -> left + ", " + allValid)
+                .reduce((left, right) -> left + ", " + right)
                 .orElse("");
         Diagnostic diagnostic = mismatch(path, "one of " + expected, value);
         Optional<String> hint =

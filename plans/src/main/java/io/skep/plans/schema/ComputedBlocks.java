@@ -41,7 +41,8 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
     }
 
     /**
-     * Returns the block that an attribute stands for. If it is not a valid block, reports an error and returns empty.
+     * Converts an attribute to the labeled block that it represents. If its value does not have the required form,
+     * reports an error and returns empty.
      */
     Optional<Block> toBlock(AttributeSyntax attribute) {
         Optional<Value> value = evaluator.apply(attribute.expression());

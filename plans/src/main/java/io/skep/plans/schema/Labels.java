@@ -13,7 +13,7 @@ import java.util.function.Function;
  */
 public record Labels(SortedSet<String> names, Function<String, Schema> schemas) {
 
-    /** The value for a block that takes no label. */
+    /** The empty set of labels, for a block that takes no label. */
     public static final Labels NONE = of(new TreeMap<>());
 
     /** Creates labels from schemas that are already loaded. */

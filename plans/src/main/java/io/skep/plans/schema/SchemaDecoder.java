@@ -69,7 +69,7 @@ public final class SchemaDecoder {
             Optional<Attribute> definition =
                     schema.attribute(alias.map(Alias::attribute).orElse(attribute.name()));
             if (definition.isEmpty() && isLabeledBlock(schema, attribute.name())) {
-                continue; // decoded together with the blocks
+                continue; // a block with a computed label, which decodeNested handles
             }
             if (definition.isEmpty()) {
                 reportUnknownAttribute(attribute, schema, title, reservedNames);

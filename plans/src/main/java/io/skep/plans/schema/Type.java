@@ -45,8 +45,8 @@ public sealed interface Type {
     record ListOf(Type element, boolean ordered) implements Type {}
 
     /**
-     * A map. If {@code shared} is true, other tools may add their own keys, as with node labels, and only keys that
-     * skep manages or used to manage are compared.
+     * A map. If {@code shared} is true, other tools may add their own keys, as with node labels, and skep compares only
+     * the keys that it manages or previously managed.
      */
     record MapOf(Type element, boolean shared) implements Type {}
 

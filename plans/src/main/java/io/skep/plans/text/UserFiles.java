@@ -78,13 +78,14 @@ public final class UserFiles {
     }
 
     /**
-     * Decodes a stream as it arrives, for input that is answered line by line. Waits for the first character. Invalid bytes are replaced, so
-     * that they spoil only their own line.
+     * Returns a reader that decodes a stream as it arrives, for interactive input that is processed line by line.
+     * Blocks until the first character is available. Invalid bytes are replaced, so that they affect only their own
+     * line.
      */
     public static BufferedReader reader(InputStream input) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(input);
         buffered.mark(3);
-        // Only a byte that may start a byte order mark is a reason to wait for more.
+        // Wait for more input only if the first byte could start a byte order mark.
         int length = switch (buffered.read()) {
             case -1 -> 0;
             case 0xEF -> 3;
@@ -113,7 +114,7 @@ public final class UserFiles {
         }
     }
 
-    /** Like {@link #decode}, but replaces invalid bytes. */
+    /** Decodes the content of a file like {@link #decode}, but replaces invalid bytes instead of throwing. */
     public static String decodeLeniently(byte[] bytes) {
         return detectCharset(bytes).decode(skipByteOrderMark(bytes)).toString();
     }

@@ -21,9 +21,9 @@ public interface BlockType {
     Schema schema();
 
     /**
-     * Returns the kind of resource that a reference such as {@code host.web} refers to. For a block that declares no
-     * resource and is only referenced for its value, such as the profile {@code engine "small"}, this is the block's
-     * keyword.
+     * Returns the kind of resource that a reference such as {@code host.web} refers to. Some blocks declare no resource
+     * and exist only to be referenced, such as the engine profile {@code engine "small"}; for those, returns the
+     * block's keyword.
      */
     default String kind() {
         return name();
@@ -35,8 +35,8 @@ public interface BlockType {
     }
 
     /**
-     * Maps an attribute path of the block to the corresponding paths in the specs of its resources of the given kind.
-     * An empty path means the whole spec.
+     * Translates the path of a block attribute, as written in {@code ignore_changes}, to the corresponding paths in the
+     * specs of the block's resources of the given kind. An empty path in the result means the whole spec.
      *
      * @param attributePath the attribute path, with each step as {@code .name} or {@code ["key"]}
      */

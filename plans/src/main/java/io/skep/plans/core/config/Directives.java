@@ -39,7 +39,8 @@ public record Directives(
     }
 
     /**
-     * A {@code moved} block: the resource or module at one address in the state is tracked under another from now on.
+     * A {@code moved} block. It renames a resource or module in the state from one address to another, without
+     * recreating it.
      */
     public record Move(Address from, Address to, String location) {}
 

@@ -14,11 +14,12 @@ import java.util.SortedSet;
  *
  * @param address the resource address, made of the block type's kind, the label and the instance key
  * @param body the attributes, and the nested blocks as objects under their names
- * @param sourceRanges the source range of each attribute and block path that the user set, such as {@code engine.labels}
+ * @param sourceRanges the source range of each attribute and nested block that the user wrote, by path, such as {@code
+ *     engine.labels}
  * @param dependencies the resources that its expressions reference or that {@code depends_on} lists
  * @param range the source range of the block's header
- * @param diagnostics collects the errors that the block type finds in addition to schema violations
- * @param files gives access to other files that the block may reference
+ * @param diagnostics receives any errors that the {@link BlockType} finds when it creates the block's resources
+ * @param files reads files that the block refers to, such as a Compose file
  */
 public record EvaluatedBlock(
         Address address,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * The settings of a topology's {@code skep { state { ... } }} block. They are known before the state is read.
  *
- * @param topology the topology's name, including the suffix of a workspace other than the default one
+ * @param topology the topology's full name, which ends in {@code -WORKSPACE} unless the workspace is the default one
  * @param workspace the workspace's name
  * @param backend the backend that stores the state, or empty for a local directory
  * @param name the topology's name without the workspace suffix
@@ -24,7 +24,7 @@ public record StateSettings(
     }
 
     /**
-     * A topology's name.
+     * A topology's name, without the workspace suffix.
      *
      * @param declared false if the topology has no {@code skep { name }} and is named after its directory
      */
@@ -35,7 +35,7 @@ public record StateSettings(
         return new StateSettings(nameInWorkspace(newName.text(), workspace), workspace, backend, encryption, newName);
     }
 
-    /** Returns these settings for a topology whose full name, with the workspace's suffix, is known from a saved plan. */
+    /** Returns a copy with the given full name, which already includes the workspace suffix, as in a saved plan. */
     public StateSettings withName(String fullName) {
         return new StateSettings(fullName, workspace, backend, encryption);
     }
@@ -109,7 +109,10 @@ public record StateSettings(
         }
     }
 
-    /** Appends the suffix of a workspace other than the default one. */
+    /**
+     * Returns the full name of a topology in a workspace. Unless the workspace is the default one, appends {@code
+     * -WORKSPACE}, first shortening the name so that the result has at most 63 characters.
+     */
     public static String nameInWorkspace(String name, String workspace) {
         return workspace.equals(DEFAULT_WORKSPACE) ? name : truncate(name, 62 - workspace.length()) + "-" + workspace;
     }

@@ -1,4 +1,4 @@
-/** The evaluated topology, and the block types that modules contribute to the language. */
+/** The evaluated topology, and the block types that skep's components add to the topology language. */
 @NullMarked
 package io.skep.plans.core.config;
 

@@ -5,10 +5,13 @@ import io.skep.plans.text.value.Value;
 import java.util.Collection;
 import java.util.Optional;
 
-/** The binding of the first name in a reference. */
+/**
+ * What the first name of a reference is bound to in a {@link Scope}, such as {@code var} in {@code var.size}: either a
+ * value or a group of members.
+ */
 public sealed interface Root {
 
-    /** A name bound to a value, such as a variable of a for expression, {@code each}, {@code count} or {@code path}. */
+    /** A name bound to a value, such as a variable of a for-expression, {@code each}, {@code count} or {@code path}. */
     record Plain(Value value) implements Root {}
 
     /**
@@ -33,14 +36,14 @@ public sealed interface Root {
         /** Returns an object that contains all members. */
         Value whole();
 
-        /** Returns the definition of a member that is defined solely by an expression. */
+        /** Returns the defining expression of a member, if it has one, as a local value does. */
         default Optional<Definition> definition(String name) {
             return Optional.empty();
         }
 
         /**
-         * Returns whether a plan stores all members in plain text. Local values are judged by their definitions
-         * instead.
+         * Returns whether a saved plan stores the members in plain text. For a member that has a {@link #definition},
+         * the inputs of that expression determine this instead.
          */
         default boolean keptInClear() {
             return false;

@@ -12,12 +12,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Utilities for values that operations cannot inspect directly: unknown values and sensitive values. */
+/** Finds and unwraps the values that operations cannot inspect directly: unknown values and sensitive values. */
 public final class OpaqueValues {
 
     private OpaqueValues() {}
 
-    /** Returns whether the value itself is unknown. A masked secret counts as unknown. */
+    /**
+     * Returns whether the value itself is unknown. A {@link Masked} secret, whose content has not been resolved, counts
+     * as unknown.
+     */
     public static boolean isUnknown(Value value) {
         return value instanceof Later || value instanceof Masked;
     }

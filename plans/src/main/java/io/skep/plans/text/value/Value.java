@@ -28,8 +28,9 @@ public sealed interface Value {
     record Text(String text) implements Value {}
 
     /**
-     * An exact decimal number. Integers of up to 18 digits, which covers nearly all numbers, are stored as a long
-     * because loading {@link BigDecimal} takes 20 ms, longer than validating a small topology.
+     * An exact decimal number. Integers of up to 18 digits, which are nearly all numbers in practice, are stored as a
+     * long. This avoids loading the class {@link BigDecimal}, which takes 20 ms, longer than validating a small
+     * topology.
      */
     final class Numeric implements Value {
         private static final int MAX_LONG_DIGITS = 18;
@@ -70,7 +71,10 @@ public sealed interface Value {
             return isAllDigits ? new Numeric(Long.parseLong(text)) : new Numeric(new BigDecimal(text));
         }
 
-        /** Returns the number. One that has a fraction or more than 18 digits has its trailing zeros stripped. */
+        /**
+         * Returns the number as a {@link BigDecimal}. If it has a fraction or more than 18 digits, trailing zeros are
+         * stripped.
+         */
         public BigDecimal number() {
             return decimal == null ? BigDecimal.valueOf(whole) : decimal;
         }
@@ -156,7 +160,9 @@ public sealed interface Value {
             return new Entries(copy);
         }
 
-        /** Returns a copy updated with newer entries. Keys whose value is then {@link Nothing} are removed. */
+        /**
+         * Returns a copy with the given updates applied, and without any key whose resulting value is {@link Nothing}.
+         */
         public Entries learned(Entries updates) {
             Entries merged = overlaidWith(updates);
             if (!merged.entries.containsValue(NOTHING)) {
@@ -167,7 +173,7 @@ public sealed interface Value {
             return new Entries(copy);
         }
 
-        /** Returns these entries merged with {@code over}, whose values take precedence. */
+        /** Returns these entries merged with the given ones, whose values take precedence. */
         public Entries overlaidWith(Entries over) {
             if (entries.isEmpty() || over.entries.isEmpty()) {
                 return entries.isEmpty() ? over : this;
@@ -208,8 +214,8 @@ public sealed interface Value {
     }
 
     /**
-     * What is needed to recompute a value: the text of an expression and the values of the names it uses, except
-     * resource outputs and sensitive variables.
+     * The inputs for recomputing a value: the text of its expression and the values of the names that the expression
+     * uses, except resource outputs and sensitive variables.
      */
     record Source(String expression, Entries captured) {}
 

@@ -48,7 +48,10 @@ public final class AddressReader {
         this.evaluation = evaluation;
     }
 
-    /** Returns whether an expression is exactly a module path, such as {@code module.shop["a"].module.db}. */
+    /**
+     * Returns whether an expression is the address of a module, such as {@code module.shop["a"].module.db}, with
+     * nothing after it.
+     */
     public boolean isModule(Expression expression) {
         Expression current = parseIfString(expression);
         if (!((current instanceof GetIndex index ? index.source() : current) instanceof GetAttribute name)) {
@@ -137,12 +140,12 @@ public final class AddressReader {
                 Address.of(types.containsKey(kind) ? type.kind() : kind, name)
                         .in(module)
                         .keyed(key),
-                readPath(steps, scope)));
+                formatSteps(steps, scope)));
     }
 
     /**
-     * Returns the block type that declares resources of the given kind in addition to its own, or null. For example, a
-     * node is declared inside a {@code host} block.
+     * Returns the block type whose blocks declare resources of the given kind, or null. This finds kinds that have no
+     * block type of their own: for example, a node is declared inside a {@code host} block.
      */
     private @Nullable BlockType findDeclaringType(String kind) {
         return types.values().stream()
@@ -182,11 +185,11 @@ public final class AddressReader {
             }
         }
         List<String> path = new ArrayList<>(List.of("." + ((Variable) current).name()));
-        path.addAll(readPath(steps, scope));
+        path.addAll(formatSteps(steps, scope));
         return Optional.of(path);
     }
 
-    private List<String> readPath(Deque<Expression> steps, Scope scope) {
+    private List<String> formatSteps(Deque<Expression> steps, Scope scope) {
         List<String> path = new ArrayList<>();
         for (Expression step : steps) {
             if (step instanceof GetAttribute access) {
@@ -198,7 +201,7 @@ public final class AddressReader {
         return path;
     }
 
-    /** Evaluates an instance key and returns it in address syntax. */
+    /** Evaluates an instance key and returns it as it is written in an address: a number, or a string in quotes. */
     private Optional<String> readKey(Expression expression, Scope scope) {
         Optional<Value> value = evaluation.evaluate(expression, scope);
         if (value.isEmpty()) {

@@ -55,8 +55,8 @@ public final class Declarations {
     }
 
     /**
-     * Returns whether any variable may be sensitive. The flag is not evaluated yet, so anything but a literal false
-     * counts.
+     * Returns whether any variable may be sensitive. The {@code sensitive} attribute is not evaluated yet, so any
+     * expression other than the literal {@code false} is assumed to be true.
      */
     public boolean hasSensitiveVariable() {
         return variables.values().stream()

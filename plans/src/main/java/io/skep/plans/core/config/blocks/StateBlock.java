@@ -114,10 +114,10 @@ public final class StateBlock {
                     "Set only one of passphrase, passphrase_file and program.",
                     keyAttributes.get(1).nameRange()));
         }
-        return keyAttributes.isEmpty() ? Optional.empty() : readKey(keyAttributes.getFirst());
+        return keyAttributes.isEmpty() ? Optional.empty() : readKeyAttribute(keyAttributes.getFirst());
     }
 
-    private Optional<StateSettings.Key> readKey(AttributeSyntax attribute) {
+    private Optional<StateSettings.Key> readKeyAttribute(AttributeSyntax attribute) {
         return switch (attribute.name()) {
             case "passphrase" -> readString(attribute, true).map(StateSettings.Key.Passphrase::new);
             case "passphrase_file" -> readString(attribute, false).map(StateSettings.Key.PassphraseFile::new);

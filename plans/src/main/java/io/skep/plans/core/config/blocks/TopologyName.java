@@ -27,13 +27,14 @@ public final class TopologyName {
     }
 
     /**
-     * Returns the declared name, or else the directory's, with the suffix of a workspace other than the default one.
+     * Returns the topology's full name: its declared name or else the name of its directory, followed by the workspace
+     * suffix unless the workspace is the default one.
      */
     public String resolve(Path directory, String workspace) {
         return StateSettings.nameInWorkspace(resolve(directory).text(), workspace);
     }
 
-    /** Returns the declared name, or else the directory's. */
+    /** Returns the topology's declared name, or else the name of its directory. */
     public StateSettings.Name resolve(Path directory) {
         skepBlocks.forEach(block -> AllowedNames.check(block, Set.of("name"), Set.of("state"), evaluation));
         Optional<String> declared = skepBlocks.stream()

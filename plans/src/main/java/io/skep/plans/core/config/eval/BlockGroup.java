@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The scope root for a block type, such as {@code host}. Its members are the blocks by name. Referencing a block adds a
- * dependency on its resource.
+ * Binds the name of a block type, such as {@code host}, in expressions. The members of the group are the blocks of that
+ * type, by name. Referencing a block adds a dependency on its resource.
  */
 final class BlockGroup implements Root.Group {
 

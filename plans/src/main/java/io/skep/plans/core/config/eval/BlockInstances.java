@@ -45,8 +45,8 @@ final class BlockInstances {
     private final Lazy<References> references;
     private final Repetition repetition;
     /**
-     * An index that is filled on first use, because thousands of blocks may each depend on one of thousands of
-     * instances.
+     * The instance addresses by key, filled on first use. A linear search would be too slow when thousands of blocks
+     * each depend on one of thousands of instances.
      */
     private final Map<String, Address> addressesByKey = new HashMap<>();
 
@@ -116,7 +116,7 @@ final class BlockInstances {
     }
 
     /**
-     * Returns the value of a reference to this block. Records a dependency on the instance that {@code element}
+     * Returns the value of a reference to this block. Records a dependency on the instance that {@code accessedKey}
      * selects, or else on all instances.
      */
     Value referenceValue(Optional<Value> element) {
@@ -188,8 +188,8 @@ final class BlockInstances {
     }
 
     /**
-     * Checks the attribute and block names of a block that has no instances, and returns whether they are valid. The
-     * block may have instances later.
+     * Checks the attribute and block names of a block that has no instances, and returns whether they are valid. This
+     * reports mistakes before a change to {@code count} or {@code for_each} gives the block instances.
      */
     private boolean validateWithoutInstances() {
         Body body = bodyWithoutLifecycle();

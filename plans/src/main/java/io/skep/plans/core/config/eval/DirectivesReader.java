@@ -212,13 +212,13 @@ final class DirectivesReader {
 
     private Optional<Target> readTarget(Block block, String name, Scope addressScope) {
         Optional<Target> target =
-                requireAttribute(block, name).flatMap(each -> addressReader.read(each.expression(), addressScope));
+                requireAttribute(block, name).flatMap(attribute -> addressReader.read(attribute.expression(), addressScope));
         if (target.isPresent() && !target.get().readPath().isEmpty()) {
             reportInvalid("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
             return Optional.empty();
         }
         boolean isPrimaryResource = target.filter(
-                        each -> !each.address().kind().equals(each.type().kind()))
+                        resource -> !resource.address().kind().equals(resource.type().kind()))
                 .isEmpty();
         if (!isPrimaryResource && !block.type().equals("import")) {
             reportInvalid(

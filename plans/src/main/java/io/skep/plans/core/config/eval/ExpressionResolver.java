@@ -27,9 +27,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Re-evaluates values from their source expressions during apply. These are unknown values that depend on resource
- * outputs, and sensitive values, for which a plan or state file stores only the expression. Pure except for the
- * functions that the expressions call. Every failure is a {@link UserError}.
+ * Re-evaluates values from their source expressions during apply. It handles two kinds of value: unknown values, which
+ * depend on resource outputs, and sensitive values, for which a plan or state file stores only the expression. It has
+ * no side effects other than those of the functions that the expressions call. Every failure is thrown as a {@link
+ * UserError}.
  */
 public final class ExpressionResolver {
 

@@ -42,7 +42,8 @@ public final class ExpressionSession {
     }
 
     /**
-     * Returns a session for a later point in time, at which more values are known.
+     * Returns a session in which unknown values that have since become known, for example after an apply, are replaced
+     * with their actual values.
      *
      * @param resolver replaces the unknown parts of a value that have become known
      * @param extraValues additional names that the topology does not define

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Wraps a group and replaces the unknown values in its members with the values that have become known since they were
- * evaluated.
+ * Wraps a {@link Root.Group} and passes each member through a resolver, which replaces unknown values that have since
+ * become known.
  */
 record KnownGroup(Root.Group delegate, UnaryOperator<Value> resolver) implements Root.Group {
 

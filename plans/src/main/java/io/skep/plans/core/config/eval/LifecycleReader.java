@@ -90,12 +90,12 @@ final class LifecycleReader {
     private Value readFlag(Block block, String name, Scope scope) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         Optional<Value> value = attribute
-                .flatMap(each -> evaluation.evaluate(each.expression(), scope))
+                .flatMap(flag -> evaluation.evaluate(flag.expression(), scope))
                 .map(OpaqueValues::reveal);
         if (value.isPresent() && value.get() instanceof Value.Later && name.equals("prevent_destroy")) {
             return value.get();
         }
-        Optional<Value> flagValue = value.flatMap(Conversions::toBool).map(each -> each);
+        Optional<Value> flagValue = value.flatMap(Conversions::toBool).map(bool -> bool);
         if (value.isPresent() && flagValue.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",

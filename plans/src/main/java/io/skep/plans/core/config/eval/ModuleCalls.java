@@ -67,8 +67,9 @@ final class ModuleCalls {
     }
 
     /**
-     * Returns the value of a reference to the module: its outputs, or those of its instances. Only the selected output
-     * is evaluated, so two modules may use each other's outputs as long as those outputs form no cycle.
+     * Returns the value of a reference to the module: an object of its outputs, or one such object per instance. If
+     * {@code accessedKey} selects an output or instance, only that is evaluated, so two modules may use each other's
+     * outputs as long as those outputs form no cycle.
      */
     Value referenceValue(Optional<Value> element) {
         Optional<String> selected = element.flatMap(Conversions::toText).map(Value.Text::text);

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The {@code module} scope root. Its members are the outputs of the child modules by module name. */
+/**
+ * Binds the name {@code module} in expressions. The members of the group are the outputs of the child modules, by
+ * module name.
+ */
 final class ModuleGroup implements Root.Group {
 
     private final SortedMap<String, ModuleCalls> modules;

@@ -20,8 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Evaluates the {@code output} blocks of a module. A root output is shown to the user, so it must be declared sensitive
- * if it contains a sensitive value. In a child module's output, a value stays sensitive without that declaration.
+ * Evaluates the {@code output} blocks of a module. An output of the root module is shown to the user, so it must be
+ * declared sensitive if it contains a sensitive value. A child module's output needs no such declaration, because the
+ * value remains sensitive in the calling module.
  */
 final class OutputBlocks {
 
@@ -47,8 +48,8 @@ final class OutputBlocks {
     }
 
     /**
-     * Wraps an expression in a call to {@code sensitive}, so that the value can be re-evaluated from its source like
-     * any other.
+     * Wraps an expression in a call to {@code sensitive}, so that its result can be re-evaluated from its source like
+     * any other sensitive value.
      */
     static Expression markSensitive(Expression expression) {
         return new FunctionCall("sensitive", expression.range(), List.of(expression), false, expression.range());

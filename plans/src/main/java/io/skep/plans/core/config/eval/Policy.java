@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A rule that every plan of a topology must satisfy: {@code policy "keep_hosts" { condition error_message }}. The
- * condition can reference everything in the root module, and the plan as {@code plan} in the format of {@code show
- * -json}. A policy with {@code enforcement = "advisory"} only warns.
+ * A {@code policy} block: a rule, given by its {@code condition} and {@code error_message}, that every plan of a
+ * topology must satisfy. The condition can reference everything in the root module, and the plan as {@code plan} in the
+ * format of {@code skep show -json}. A policy with {@code enforcement = "advisory"} only warns.
  */
 public final class Policy {
 

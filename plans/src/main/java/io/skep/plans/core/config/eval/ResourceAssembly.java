@@ -32,8 +32,8 @@ final class ResourceAssembly {
     private final Collector collector = new Collector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
-     * For each block instance that has no resource at its own address, the dependencies that replace a dependency on
-     * it.
+     * Maps the address of each block instance that produces no resource with that address to the addresses that its
+     * dependents depend on instead. See {@link #resources()}.
      */
     private final Map<Address, SortedSet<Address>> substituteDependencies = new HashMap<>();
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The scope root for a block type without a label, such as {@code swarm}. Its members are the attributes of the only
- * block of that type.
+ * Binds the name of a block type without a label, such as {@code swarm}, in expressions. The members of the group are
+ * the attributes of the only block of that type.
  */
 final class SingletonBlock implements Root.Group {
 

@@ -98,7 +98,7 @@ public final class TopologyEvaluation {
         return new ExpressionSession(evaluator, root.scope(), diagnostics);
     }
 
-    /** Returns the errors of failed {@code validation} blocks by root module variable. */
+    /** Returns the errors of the root module's failed {@code validation} blocks, by variable name. */
     public SortedMap<String, List<Diagnostic>> validationErrors() {
         return root.variables().validationErrors();
     }

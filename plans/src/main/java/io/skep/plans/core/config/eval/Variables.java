@@ -51,7 +51,10 @@ public final class Variables {
     private final SortedMap<String, Lazy<Value>> values = new TreeMap<>();
     private final SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
 
-    /** Reported only by {@link #check}, because a partial load fails on any diagnostic and must not see them. */
+    /**
+     * Warnings found while values are evaluated. They are held back until {@link #check}, because callers that evaluate
+     * only some variables, such as the reader of the state settings, treat every diagnostic as an error.
+     */
     private final List<Diagnostic> warnings = new ArrayList<>();
 
     public Variables(
@@ -77,7 +80,7 @@ public final class Variables {
         return validationErrors;
     }
 
-    /** Returns the {@code var} scope root. */
+    /** Returns the binding of the name {@code var} in expressions. */
     public ValueGroup root() {
         return new ValueGroup(
                 "variable", "Declare it with variable \"NAME\" {}.", evaluation, values, Map.of(), _ -> Scope.EMPTY);
@@ -102,8 +105,8 @@ public final class Variables {
     }
 
     /**
-     * Rejects a default for a sensitive variable. Saved plans contain the topology's source, so each would contain the
-     * secret.
+     * Rejects a default for a sensitive variable. A saved plan contains the topology's source files, so it would
+     * contain the secret.
      */
     private void rejectSensitiveDefault(String name, Block block) {
         block.body()
@@ -131,7 +134,7 @@ public final class Variables {
         }
         Value value = provided.orElseGet(() -> defaultValue(name, block, type));
         if (sensitive && location.caller().isPresent() && (value instanceof Secret || OpaqueValues.isUnknown(value))) {
-            return Optional.of(value); // re-evaluated from the calling module's expression
+            return Optional.of(value); // keeps its source, so that apply re-evaluates the caller's expression
         }
         Source source = new Source("var." + name, Entries.NONE);
         return Optional.of(sensitive ? new Secret(OpaqueValues.reveal(value), source) : value);
@@ -288,7 +291,7 @@ public final class Variables {
         Expression conditionExpression = condition.get().expression();
         Optional<Value> result = evaluation.evaluate(conditionExpression, scope).map(OpaqueValues::reveal);
         if (result.filter(OpaqueValues::isUnknown).isPresent()) {
-            return; // a module argument that is known only after apply
+            return; // the condition depends on a module argument that is known only after apply
         }
         Optional<Boolean> valid = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
         if (result.isPresent() && valid.isEmpty()) {

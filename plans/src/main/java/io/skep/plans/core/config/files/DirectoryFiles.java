@@ -19,8 +19,8 @@ public final class DirectoryFiles {
     }
 
     /**
-     * Returns whether a file is a macOS resource fork or an editor's lock file. Both are named after the file they
-     * belong to.
+     * Returns whether a file is a macOS resource fork or an editor's lock file. Their names end like the name of the
+     * original file, so they would otherwise be loaded.
      */
     public static boolean isMetadata(Path file) {
         return name(file).startsWith("._") || name(file).startsWith(".#");

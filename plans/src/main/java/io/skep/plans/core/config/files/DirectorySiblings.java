@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads the files that blocks reference from the topology's directory. Documents stored in a saved plan are taken from
- * the plan instead.
+ * Reads the files that blocks refer to, such as Compose files, relative to the topology's directory. If the topology
+ * comes from a saved plan that contains a document, uses the saved text instead of the file.
  */
 public final class DirectorySiblings implements Beside {
 
     /**
-     * Distinguishes these documents from the source files of the topology and its modules, whose names never have this
-     * prefix.
+     * The prefix of these documents' names in a saved plan. It distinguishes them from the source files of the topology
+     * and its modules, whose names never have it.
      */
     private static final String NAME_PREFIX = "./";
 
@@ -74,7 +74,7 @@ public final class DirectorySiblings implements Beside {
         return environment;
     }
 
-    /** Returns the documents read so far, under the names that a saved plan stores them by. */
+    /** Returns the text of the documents read so far, keyed by their names in a saved plan. */
     public SortedMap<String, String> sources() {
         TreeMap<String, String> sources = new TreeMap<>();
         documents.forEach((path, document) -> sources.put(NAME_PREFIX + path, document.text()));

@@ -36,7 +36,7 @@ public final class TopologyShapes {
         return BlockShapes.of(shapes);
     }
 
-    /** Derives the shapes from a block type's schema on first use. HCL files never need them. */
+    /** Derives the shapes from a block type's schema on first use, because only YAML and JSON files need them. */
     private static final class LazyTypeShapes implements BlockShapes {
         private final BlockType type;
         private @Nullable BlockShapes shapes;

@@ -106,7 +106,8 @@ public final class VariableFiles {
                     ? parseObject(source, syntaxDiagnostics)
                     : parseBody(source, syntaxDiagnostics);
             syntaxDiagnostics.forEach(problem -> diagnostics.add(mayBeSensitive ? problem.redacted() : problem));
-            // After a syntax error, part of a sensitive value may have been taken for a name.
+            // After a syntax error, part of a sensitive value may have been parsed as a name. Skip undeclared names so
+            // that no error quotes them.
             attributes.stream()
                     .filter(attribute -> declaredNames.contains(attribute.name())
                             || !(mayBeSensitive && syntaxDiagnostics.hasErrors()))

@@ -156,7 +156,8 @@ public final class TopologyReader {
 
     /**
      * Returns the plaintext values of the sensitive variables, for re-evaluating sensitive expressions. Variables with
-     * neither a value nor a default are omitted. The arguments are the same as for loading saved sources.
+     * neither a value nor a default are omitted. The arguments are the same as for {@link #read(Path, Map, Map,
+     * Collection)}.
      */
     public SortedMap<String, Value> readSensitiveVariables(
             Path directory,

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The {@code var} or {@code local} scope root, a group of named values. An expression that uses a value inherits that
- * value's dependencies.
+ * Binds the name {@code var} or {@code local} in expressions to a group of named values. An expression that uses a
+ * value inherits that value's dependencies.
  */
 public final class ValueGroup implements Root.Group {
 

@@ -52,13 +52,16 @@ public final class Function {
         return this;
     }
 
-    /** Marks the function as passing collection elements through unchanged, so they may be unknown or sensitive. */
+    /**
+     * Marks the function as structural: it only counts, selects or rearranges the elements of its arguments and never
+     * reads their values, so the elements may be unknown or sensitive.
+     */
     Function structural() {
         inspectsElements = _ -> false;
         return this;
     }
 
-    /** Marks the function as {@link #structural}, except for arguments that match the predicate. */
+    /** Marks the function as {@link #structural}, except in calls whose arguments match the predicate. */
     Function structuralUnless(Predicate<List<Value>> condition) {
         inspectsElements = condition;
         return this;
@@ -84,7 +87,7 @@ public final class Function {
     }
 
     /**
-     * Calls the function. Every value that it inspects must be known and unwrapped.
+     * Calls the function. The values that it inspects must be known and must not be wrapped in a secret.
      *
      * @throws OperandException if the call fails, with the index of the invalid argument if there is one
      */

@@ -65,7 +65,10 @@ public final class Functions {
                 Outside.NONE);
     }
 
-    /** Returns the provider behind {@code environment} and {@code program}. */
+    /**
+     * Returns the source of environment variables and program output for the functions {@code environment} and {@code
+     * program}.
+     */
     public Outside outside() {
         return outside;
     }

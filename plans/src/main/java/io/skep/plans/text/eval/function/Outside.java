@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * Provides environment variables and program output to the functions {@code environment} and {@code program}. Every
- * result is sensitive: a plan stores only how to read it again and a digest to verify it. Results stay the same for the
- * duration of one command. Implementations are thread-safe.
+ * result is sensitive: a plan stores only the expression that read it and a digest to verify it. Results stay the same
+ * for the duration of one skep command. Implementations are thread-safe.
  */
 public interface Outside {
 

@@ -73,7 +73,7 @@ final class RegexFunctions {
         return result.append(text, position, text.length()).toString();
     }
 
-    /** Returns whether a match counts. An empty match directly after another match does not. */
+    /** Returns false for an empty match that directly follows another match, which is skipped, and true otherwise. */
     private static boolean isDistinctMatch(Matcher matcher, int lastEnd) {
         return matcher.end() > matcher.start() || matcher.start() != lastEnd;
     }

@@ -20,10 +20,10 @@ record RootDirectory(Path path) {
     }
 
     /**
-     * Resolves a path.
+     * Resolves a path against this directory.
      *
-     * @throws io.skep.plans.hcl.codec.OperandException about the first argument if the path is invalid or escapes this
-     *     directory
+     * @throws io.skep.plans.hcl.codec.OperandException for the function's first argument if the path is invalid or
+     *     leads outside this directory
      */
     Path resolve(String pathText) {
         try {
@@ -58,7 +58,7 @@ record RootDirectory(Path path) {
     /**
      * Reads the bytes of a file.
      *
-     * @throws io.skep.plans.hcl.codec.OperandException about the first argument if the file cannot be read
+     * @throws io.skep.plans.hcl.codec.OperandException for the function's first argument if the file cannot be read
      */
     byte[] readBytes(String pathText) {
         Path file = resolve(pathText);

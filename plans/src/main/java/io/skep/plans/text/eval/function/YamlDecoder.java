@@ -45,7 +45,10 @@ final class YamlDecoder {
         }
     }
 
-    /** Converts a parsed object. Aliases share their target, so its values count toward the limit on every use. */
+    /**
+     * Converts an object from the YAML parser to a value. The values of an anchor count toward the size limit once for
+     * every alias that uses it.
+     */
     private Value decode(@Nullable Object loaded) {
         valueCount++;
         ValueLimits.checkElementCount(valueCount);
