@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The default logging settings for services: the {@code log} block inside the {@code swarm} block, which has the same
- * attributes as a service's. The engine accepts task defaults but does not store them, so skep copies the block into
- * each service that has none.
+ * The default logging settings for services: the {@code log} block inside the {@code swarm} block. It has the same
+ * attributes as a service's {@code log} block. The engine accepts task defaults but does not store them, so skep copies
+ * the block into each service that has none.
  */
 public final class DefaultLogging {
 

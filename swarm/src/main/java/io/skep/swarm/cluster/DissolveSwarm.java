@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Dissolves a swarm that was initialized on a host that never became a node in the state. Does nothing if every node
- * has already left, or if the host is gone or belongs to another swarm.
+ * Dissolves a swarm whose first manager was initialized but never added to the state as a node. Does nothing if every
+ * node has already left, or if that host is gone or belongs to another swarm.
  */
 public record DissolveSwarm(Address address) implements Step {
 

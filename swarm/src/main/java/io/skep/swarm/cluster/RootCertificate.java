@@ -10,14 +10,17 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Checks a user-supplied root certificate against those of the engine's requirements that do not depend on the current
- * time.
+ * Checks that the engine would accept a user-supplied root certificate. Requirements that depend on the current time,
+ * such as expiry, are not checked.
  */
 final class RootCertificate {
 
     private RootCertificate() {}
 
-    /** Returns the problem with a PEM text as the end of a sentence, or empty if the certificate is valid. */
+    /**
+     * Returns what is wrong with a PEM-encoded certificate, as a phrase to append to the attribute's name. Returns
+     * empty if the certificate is valid.
+     */
     static Optional<String> findProblem(String pem) {
         try {
             Collection<? extends Certificate> certificates = CertificateFactory.getInstance("X.509")

@@ -11,9 +11,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The credentials that the {@code rotate} block requires to be rotated. For each credential, a swarm label holds the
- * value it was last rotated for, and the request that rotates it also writes that label. Each value therefore causes
- * exactly one rotation, even if the step is repeated or interrupted.
+ * Which of the swarm's credentials are due for rotation. The user requests a rotation by changing a value in the {@code
+ * rotate} block. A swarm label stores the last value that was applied for each credential, and the request that rotates
+ * the credential also writes that label. Each new value therefore causes exactly one rotation, even if the step is
+ * repeated or interrupted.
  */
 record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
 
@@ -28,7 +29,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     /** Returns the rotations that the spec requests and that the swarm's labels do not show as done. */
     static Rotation due(Entries desired, JsonNode labels) {
         return new Rotation(
-                due(ROOT_CA, desired, labels), due(JOIN_TOKENS, desired, labels), due(UNLOCK_KEY, desired, labels));
+                isDue(ROOT_CA, desired, labels), isDue(JOIN_TOKENS, desired, labels), isDue(UNLOCK_KEY, desired, labels));
     }
 
     /**
@@ -73,7 +74,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
         config.put("ForceRotate", config.path("ForceRotate").asLong(0) + 1);
     }
 
-    private static boolean due(String name, Entries desired, JsonNode labels) {
+    private static boolean isDue(String name, Entries desired, JsonNode labels) {
         return requestedValue(desired, name)
                 .filter(value -> !value.equals(labels.path(LABEL_PREFIX + name).asString("")))
                 .isPresent();

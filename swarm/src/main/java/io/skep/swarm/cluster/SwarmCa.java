@@ -31,8 +31,8 @@ final class SwarmCa {
     private SwarmCa() {}
 
     /**
-     * Writes the {@code ca} and {@code external_ca} blocks into the swarm's spec. Settings that the spec omits stay
-     * unchanged.
+     * Writes the {@code ca} and {@code external_ca} blocks of {@code spec} into the Engine API's swarm spec in {@code
+     * document}. Settings that {@code spec} omits stay unchanged.
      */
     static void write(ObjectNode document, Entries spec) {
         Entries caBlock = Values.entriesOf(spec, "ca");
@@ -64,22 +64,22 @@ final class SwarmCa {
         cluster.path("Spec")
                 .path("CAConfig")
                 .path("ExternalCAs")
-                .forEach(each -> externalCas.add(new ObservedValues()
-                        .text("protocol", each.path("Protocol"))
-                        .text("url", each.path("URL"))
-                        .map("options", each.path("Options"))
-                        .text("ca_certificate", each.path("CACert"))
+                .forEach(externalCa -> externalCas.add(new ObservedValues()
+                        .text("protocol", externalCa.path("Protocol"))
+                        .text("url", externalCa.path("URL"))
+                        .map("options", externalCa.path("Options"))
+                        .text("ca_certificate", externalCa.path("CACert"))
                         .entries()));
         if (!externalCas.isEmpty()) {
             values.blocks("external_ca", externalCas);
         }
-        if (Stream.of(desired, prior).allMatch(each -> each.get("ca") instanceof Value.Nothing)) {
+        if (Stream.of(desired, prior).allMatch(spec -> spec.get("ca") instanceof Value.Nothing)) {
             return;
         }
         String root = Cluster.rootCertificate(cluster);
         String certificate = Stream.of(desired, prior)
-                .flatMap(each -> Values.textOf(Values.entriesOf(each, "ca"), "certificate").stream())
-                .filter(each -> isSamePem(each, root))
+                .flatMap(spec -> Values.textOf(Values.entriesOf(spec, "ca"), "certificate").stream())
+                .filter(pem -> isSamePem(pem, root))
                 .findFirst()
                 .orElse(root);
         values.block(

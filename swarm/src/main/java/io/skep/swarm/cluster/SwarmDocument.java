@@ -61,7 +61,10 @@ final class SwarmDocument {
         return document;
     }
 
-    /** Writes the fields that skep manages into the swarm's spec and leaves the others unchanged. */
+    /**
+     * Writes the fields that skep manages into {@code current}, which is the Engine API's swarm spec, and leaves its
+     * other fields unchanged.
+     */
     static ObjectNode patch(ObjectNode current, Entries spec, Entries removals, Ownership ownership) {
         boolean initializing = current.isEmpty();
         ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
@@ -82,7 +85,7 @@ final class SwarmDocument {
         return current;
     }
 
-    /** Returns the swarm settings that a manager reports, under their names in the spec. */
+    /** Returns the swarm settings that a manager reports, under their attribute names in the topology. */
     static Entries observedValues(JsonNode cluster, RefreshTarget target) {
         JsonNode spec = cluster.path("Spec");
         Entries reference = target.spec();

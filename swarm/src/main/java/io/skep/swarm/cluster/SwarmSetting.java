@@ -88,7 +88,10 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
         }
     }
 
-    /** Reads all settings from the Engine API's swarm spec. */
+    /**
+     * Reads all settings from the Engine API's swarm spec into {@code values}. A duration that equals the one in {@code
+     * reference} is formatted the same way.
+     */
     static ObservedValues read(JsonNode document, Entries reference, ObservedValues values) {
         for (SwarmSetting setting : ALL) {
             JsonNode node = document.path(setting.section).path(setting.field);

@@ -43,12 +43,17 @@ public final class SwarmType implements ResourceType {
 
     private final Map<String, Class<? extends Step>> operationSteps;
 
-    /** Creates the type with only the steps that plans need. */
+    /** Creates the type without the steps of operations such as recovery, which is sufficient for planning. */
     public SwarmType() {
         this(Map.of());
     }
 
-    /** Creates the type with additional steps, by name, for operations on the whole swarm. */
+    /**
+     * Creates the type.
+     *
+     * @param operationSteps the step classes of operations on the whole swarm, such as recovery, by their names in
+     *     saved plans
+     */
     public SwarmType(Map<String, Class<? extends Step>> operationSteps) {
         this.operationSteps = Map.copyOf(operationSteps);
     }
@@ -140,8 +145,9 @@ public final class SwarmType implements ResourceType {
     }
 
     /**
-     * Returns whether the host may have an engine. The swarm is refreshed only after the engines of its desired
-     * managers, and a previous manager may now be a worker in the topology.
+     * Returns whether the host has an engine according to the refresh or the state. The state counts too, because only
+     * the engines of the desired managers are refreshed before the swarm, and a previous manager may now be a worker in
+     * the topology.
      */
     private static boolean mayHaveEngine(ReadContext context, Address host) {
         Address engine = host.as("engine");

@@ -15,7 +15,7 @@ import io.skep.swarm.engineapi.EngineReader;
 import java.util.Optional;
 
 /**
- * Checks for importing or moving an object that already exists in the swarm. Swarm objects cannot be renamed, so the
+ * Validates the import or move of an object that already exists in the swarm. Swarm objects cannot be renamed, so the
  * object must have the name that its resource address implies.
  */
 public final class AdoptionCheck {

@@ -26,8 +26,8 @@ public final class Autolock {
     private Autolock() {}
 
     /**
-     * Returns whether autolock is enabled while the plan changes engines. Uses the observed value, because the swarm's
-     * settings are updated after the engines.
+     * Returns whether autolock is enabled at the time the plan changes engines. Uses the observed value, because the
+     * swarm's settings are updated after the engines.
      */
     public static boolean isEnabled(PlanContext context) {
         return context.observed(Cluster.ADDRESS) instanceof Observed.Present(Entries values, Entries _)

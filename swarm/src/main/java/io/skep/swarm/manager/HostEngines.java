@@ -33,7 +33,7 @@ public final class HostEngines {
         return new EngineApi(ObjectNames.displayName(address), connection);
     }
 
-    /** Returns a client that can modify an engine that was just read through {@code known}. */
+    /** Returns a client that can modify the engine, reusing the API version that {@code reader} has negotiated. */
     static EngineApi api(ApplyContext context, Address address, EngineReader known)
             throws RemoteException, InterruptedException {
         return new EngineApi(ObjectNames.displayName(address), context.connect(address.as("host")), known);

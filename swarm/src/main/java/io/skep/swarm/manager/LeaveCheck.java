@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reads a host's membership one last time before the host is made to leave a swarm. If the host is skipped at this
- * point, no later step makes it leave.
+ * Reads a host's swarm membership just before skep makes the host leave the swarm. The read waits for a temporarily
+ * unreachable host, because no later step makes a skipped host leave.
  */
 public final class LeaveCheck {
 

@@ -46,8 +46,8 @@ public final class Managers {
     }
 
     /**
-     * A manager that the state does not list as one. It is cached because nothing else points to it between the refresh
-     * of the manager it replaced and its own refresh.
+     * A manager that took over from one in the state but is not listed as a manager there. It is cached so that
+     * searches still find it after its predecessor has been refreshed and before its own node is.
      */
     private record Successor(Address host) {}
 
@@ -71,13 +71,14 @@ public final class Managers {
         Optional<SearchResult.Reached> cached = context.cache().get(SearchResult.Reached.class);
         if (cached.isPresent()) {
             try {
-                // Trust only a present result: a demoted manager does not reject a network query, it just finds
-                // nothing.
+                // Accept only a result that found the resource. A demoted manager answers a network query with an empty
+                // result instead of an error.
                 if (query.read(cached.get().engine()) instanceof Observed.Present present) {
                     return present;
                 }
             } catch (RemoteException _) {
-                // If this manager was not the cause, the read after the search hits the same error and reports it.
+                // Fall through to the search. If the error was not specific to this manager, the second read fails too
+                // and reports it.
                 context.cache().invalidate(cached.get());
             }
         }
@@ -185,7 +186,8 @@ public final class Managers {
         throw lastError;
     }
 
-    // Reading first fails fast, whereas connecting would wait for a host that may never boot again.
+    // Uses a read-only connection, which fails fast. A writable connection would wait for a host that may never boot
+    // again.
     private static EngineReader openManager(ApplyContext context, Address host)
             throws RemoteException, InterruptedException {
         EngineReader engine = HostEngines.reader(context, host);
@@ -220,7 +222,7 @@ public final class Managers {
         return hosts;
     }
 
-    /** Returns the hosts that a demoted manager considers to be managers. They may have been promoted manually. */
+    /** Returns the hosts that a demoted manager considers to be managers. They may have been promoted outside skep. */
     private static List<Address> successors(ReadContext context, Membership demoted) {
         return demoted.manager()
                 ? List.of()

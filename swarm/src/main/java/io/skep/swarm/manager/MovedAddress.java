@@ -24,7 +24,7 @@ public final class MovedAddress {
     public static boolean hasMoved(ReadContext context, Address host, Membership membership, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         String advertised = membership.address();
-        // A sole manager keeps working as it is, and could not leave and rejoin anyway.
+        // The only manager keeps working with its old address, and it could not leave and rejoin anyway.
         boolean soleManager = membership.manager() && membership.managers().size() <= 1;
         if (!membership.isActive() || advertised.isEmpty() || soleManager) {
             return false;

@@ -58,7 +58,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 .with(DATA_PATH, nodeSpec.get(DATA_PATH));
     }
 
-    /** Returns the address fields of a request to initialize or join a swarm. */
+    /** Returns a new request body that contains the address fields for initializing or joining a swarm. */
     public ObjectNode document() {
         ObjectNode document = EngineJson.object();
         document.put("ListenAddr", listen);

@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects a host that still considers itself a member of a swarm that was dissolved, or that removed it, while the host
- * was unreachable. The state no longer has any trace of that membership. Such a host can safely be forced to leave,
- * because there is nothing to lose.
+ * Detects a host with a stale swarm membership: while the host was unreachable, its swarm was dissolved or removed the
+ * host, but the host still considers itself a member. The membership is no longer in the state. Such a host can safely
+ * be forced to leave.
  */
 public final class StaleMember {
     private StaleMember() {}
 
     /**
-     * Returns whether the membership is provably stale. That is the case if every other manager that the host knows of
-     * is a host of this topology, and each of them is in no swarm, is in this state's swarm, or is certainly gone. Call
-     * this only for a member that this state's managers do not know.
+     * Returns whether the membership is provably stale. It is stale if every other manager that the host knows of
+     * belongs to this topology and has left the old swarm: it is in no swarm, is in this state's swarm, or no longer
+     * exists. Call this only for a host that the current managers do not list as a node.
      *
      * @param clusterId the ID of this state's swarm; empty if there is none
      */

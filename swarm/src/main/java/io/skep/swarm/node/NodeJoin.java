@@ -93,7 +93,10 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
                 .isPresent();
     }
 
-    /** Returns the outputs of the node that an earlier run joined, or empty if there is none or it is not kept. */
+    /**
+     * Returns the outputs of the node that an interrupted run joined, or empty if this plan does not resume such a
+     * join.
+     */
     private Optional<Entries> resumedOutputs() {
         return context.change(address) instanceof Change.Create create
                         && create.resumed()
@@ -110,12 +113,13 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
     }
 
     /**
-     * Returns the steps that follow the first join. The first node to join stands in for a manager that advertises a
-     * stale address while that manager is demoted and promoted again. Only a manager that was restored alone from a
-     * backup has such an address.
+     * Returns the step that fixes a manager's stale advertised address, if this node joins first. The manager must be
+     * demoted and promoted again, and this node acts as the manager in the meantime. Only a manager that was restored
+     * alone from a backup has a stale address.
      */
     private List<Step> stepsAfterFirstJoin() {
-        // An earlier run may have been interrupted during this step. If it was not, the step does nothing.
+        // An interrupted run may have left the address renewal unfinished, so repeat it. It does nothing if no address
+        // is stale.
         boolean interrupted = context.isPending(address) && context.observed(address) instanceof Observed.Present;
         return interrupted || (hasStaleManagerAddress() && firstToJoin().equals(Optional.of(address)))
                 ? List.of(new RenewAddresses(address))

@@ -177,8 +177,8 @@ public final class NodeType implements ResourceType {
     }
 
     /**
-     * Updates the node whenever its engine has an {@link EngineOutage}. With autolock enabled, any other engine change
-     * also updates a manager, because it may lock it.
+     * Returns the difference that forces an update of the node when its engine has an {@link EngineOutage}. With
+     * autolock enabled, any engine change forces an update of a manager, because the change may lock the manager.
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {

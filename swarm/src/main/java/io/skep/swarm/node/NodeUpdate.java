@@ -46,7 +46,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         Address address = change.address();
         boolean notInState = context.change(address) instanceof Change.Create;
         if (dependency.address().equals(Cluster.ADDRESS)) {
-            // A swarm that was initialized but not stored is completed through its managers.
+            // An earlier run initialized the swarm but did not store it. Its managers must be unlocked before its
+            // creation can resume.
             return dependency instanceof Change.Create && locksOnRestart()
                     ? List.of(new UnlockNode(address))
                     : List.of();
@@ -59,8 +60,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
                     steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));
                 }
             } else if (notInState && NodeType.isManager(change.before())) {
-                // Other managers may have to be removed before this engine is changed, and then requests go to this
-                // one.
+                // Store this manager's node ID now. Other managers may be removed before this engine changes, and those
+                // requests must go through this one.
                 steps.add(new IdentifyNode(address));
             }
         }
@@ -69,7 +70,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
             steps.addAll(unlockKeyCheck());
             steps.add(new DrainForUpgrade(address, UpgradePolicy.of(context).surge()));
         } else if (reloadsWithAutolock(dependency)) {
-            // An engine that fails to reload its new settings is restarted after all.
+            // If the engine fails to reload its new settings, it is restarted, which locks a manager.
             steps.addAll(unlockKeyCheck());
         }
         return steps;
@@ -129,7 +130,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         return steps;
     }
 
-    /** Returns the last step of an outage. */
+    /** Returns the step that checks the node at the end of an outage. */
     static Step upgradeCheck(Address address, PlanContext context) {
         return new CheckUpgraded(address, UpgradePolicy.of(context).observe());
     }
@@ -146,7 +147,10 @@ record NodeUpdate(Change.Update change, PlanContext context) {
                         : context.isPending(address));
     }
 
-    /** An engine that the plan restarts is checked by its own steps. That does not cover a reboot by the driver, in this run or an unfinished one. */
+    /**
+     * Returns whether the node's steps must check the engine. They must if the driver reboots the host, in this run or
+     * an unfinished one. An engine that the plan restarts is checked by the engine's own steps.
+     */
     private boolean needsEngineCheck() {
         Address address = change.address();
         return EngineOutage.describe(context.change(address.as(EngineOutage.HOST)))

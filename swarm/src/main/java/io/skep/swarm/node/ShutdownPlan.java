@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Plans the shutdown of nodes' hosts: decides whether it is safe, and provides the steps that run before and after it.
  *
- * @param drain the nodes as the managers report them
+ * @param drain the swarm's nodes and the effects of draining the selected ones
  * @param nodesToDrain the nodes that must be drained first
  * @param restart whether the hosts are started again immediately
  */

@@ -36,7 +36,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Finds what would certainly fail in a plan's swarm steps, before any node is drained (guarantee 14). Changes nothing. */
+/**
+ * Detects swarm steps that are certain to fail, so that the apply is refused before any node is drained. Changes
+ * nothing.
+ */
 public final class SwarmPreflight {
     private static final Set<String> HOST_LEVEL_KINDS = Set.of("host", "engine");
 
@@ -51,8 +54,8 @@ public final class SwarmPreflight {
     }
 
     /**
-     * Runs the checks. Any error in the result must stop the apply. A host that does not respond is left to the steps,
-     * which wait for it.
+     * Runs the checks. Any error in the result must stop the apply. A host that does not respond is not reported,
+     * because the steps wait for it.
      */
     public static List<Diagnostic> check(Plan plan, ReadContext context) throws InterruptedException {
         SwarmPreflight preflight = new SwarmPreflight(plan, context);
@@ -150,7 +153,7 @@ public final class SwarmPreflight {
 
     private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
         List<String> unmanaged = manager.list(ApiPath.to("/services")).stream()
-                .filter(service -> !ServiceType.listOwned(context, service))
+                .filter(service -> !ServiceType.isManaged(context, service))
                 .map(service -> service.path("Spec").path("Name").asString("?"))
                 .toList();
         return unmanaged.isEmpty()
@@ -163,7 +166,7 @@ public final class SwarmPreflight {
 
     private List<Diagnostic> checkLostTasks(EngineReader manager, Collection<Address> drained)
             throws RemoteException, InterruptedException {
-        // The only node is never drained.
+        // The only node of a swarm is never drained.
         if (context.outputs("node").size() == 1) {
             return List.of();
         }

@@ -18,8 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
 /**
- * Limits how many nodes a plan takes out of service at once, for any reason (guarantee 13). The batches run in this
- * order:
+ * Limits how many nodes a plan takes out of service at once, for any reason. The batches run in this order:
  *
  * <ol>
  * <li>nodes that are already out of service, and nodes that join;

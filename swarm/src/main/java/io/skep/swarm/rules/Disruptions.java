@@ -62,8 +62,8 @@ record Disruptions(
                 node -> context.change(node) instanceof Change.Delete
                         && !managers.contains(node)
                         && isInService(context, node)));
-        // A joining node may be the result of a replacement that failed halfway. New hosts wait only in a plain
-        // upgrade.
+        // A joining node may restore capacity that a failed replacement removed, so it counts as a recovery. A
+        // brand-new host counts only if the plan also replaces or removes nodes.
         for (Address node : joining) {
             if (hasReplacement || !disruptions.removals.isEmpty() || wasCreationStarted(context, node.as("host"))) {
                 disruptions.recoveries.add(rangeOf(graph.steps(node)));

@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * Initializes the swarm only after the engine of its first manager is installed. The rule is needed because the swarm's
  * block references no host that it could depend on. If the swarm exists but is not in the state, its managers are
- * unlocked between those two steps.
+ * unlocked after their engines are ready and before the initialization step.
  */
 public final class EngineBeforeSwarm implements OrderRule {
 

@@ -37,7 +37,8 @@ public final class KeepQuorum implements OrderRule {
                 .sorted((left, right) -> Boolean.compare(
                         reachableManagers.contains(left.first().step().address()),
                         reachableManagers.contains(right.first().step().address())))
-                // For such a node, removals need to wait only for the step that adds it to the state.
+                // Removals wait only for the first step of a node that is already a manager, which adds the node to the
+                // state.
                 .map(addition ->
                         reachableManagers.contains(addition.first().step().address())
                                 ? new StepRange(addition.first(), addition.first())

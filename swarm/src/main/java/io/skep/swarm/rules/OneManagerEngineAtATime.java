@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 /**
  * Changes manager engines and reboots manager hosts one at a time, because each may take a manager offline.
  *
- * <p>These steps normally run before managers are added or removed. They run after the additions if the quorum needs
- * the new managers during a restart. They run after the removals if there would be no quorum even then. The current
- * leader is not known at plan time.
+ * <p>These restarts normally run before managers are added or removed. They run after the additions if the quorum needs
+ * the new managers during a restart. They run after the removals if the additions alone would not provide a quorum. The
+ * current leader is not known at plan time.
  */
 public final class OneManagerEngineAtATime implements OrderRule {
 

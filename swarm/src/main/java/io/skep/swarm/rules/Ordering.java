@@ -43,8 +43,9 @@ final class Ordering {
     }
 
     /**
-     * Makes each range start after all preceding ranges have ended. Every pair is ordered, not only neighbors, because
-     * a range that must run ahead of its position, such as a canary, does not link its neighbors.
+     * Makes each range start after all preceding ranges have ended. Every pair is ordered, not only neighbors: if an
+     * existing dependency moves a range (such as a canary) forward, the ranges on either side of it must still be
+     * ordered.
      */
     static void chain(StepGraph graph, List<StepRange> ranges) {
         for (int index = 1; index < ranges.size(); index++) {
@@ -130,9 +131,9 @@ final class Ordering {
     }
 
     /**
-     * Returns whether the plan reboots a running host. The step that waits for the host is recognized by the name that
-     * it has in saved plans. A host that was not ready has that step too, but does not count because it was not in
-     * service.
+     * Returns whether the plan reboots a running host. A reboot is recognized by the step that waits for the host,
+     * which is named {@code ReachHost} in saved plans. A host that was not ready has that step too, but does not count
+     * because it was not in service.
      */
     static boolean reboots(StepGraph graph, PlanContext context, Address host) {
         return context.change(host) instanceof Change.Update update

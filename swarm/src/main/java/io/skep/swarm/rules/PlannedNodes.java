@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PlannedNodes {
     private PlannedNodes() {}
 
-    /** Returns those of the given nodes that may satisfy the constraints. */
+    /** Returns the given nodes that may satisfy the placement constraints. */
     static List<Address> eligible(PlanContext context, Placement placement, Collection<Address> nodes) {
         return nodes.stream()
                 .filter(node -> placement.mayAllow(toApiJson(context, node)))

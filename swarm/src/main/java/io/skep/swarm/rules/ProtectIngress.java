@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /**
  * Allows the ingress network to change only while no service publishes ports through it. The network is created before
- * such services are, and is changed only after services have been removed.
+ * the services that publish through it, and is changed only after all service removals.
  */
 public final class ProtectIngress implements OrderRule {
 
@@ -51,11 +51,11 @@ public final class ProtectIngress implements OrderRule {
                 errors.add(ingressInUseError(networks.first(), service));
             }
         }
-        apply(graph, ingressSteps);
+        orderAroundIngress(graph, ingressSteps);
         return errors;
     }
 
-    private static void apply(StepGraph graph, List<Node> ingressSteps) {
+    private static void orderAroundIngress(StepGraph graph, List<Node> ingressSteps) {
         for (Node node : graph.steps()) {
             for (Node change : ingressSteps) {
                 if (node.step() instanceof CreateService create

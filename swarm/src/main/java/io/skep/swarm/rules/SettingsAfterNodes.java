@@ -40,7 +40,8 @@ public final class SettingsAfterNodes implements OrderRule {
         Set<Address> returning = Ordering.addressesWith(graph, CheckUpgraded.class);
         returning.addAll(Ordering.addressesWith(graph, UnlockNode.class));
         returning.forEach(node -> Ordering.order(graph, graph.steps(node).getLast(), update));
-        // This also applies if the plan excludes the node: a manager must not go down while autolock is being enabled.
+        // Wait for reboots even if the plan excludes the node, because a manager must not go down while autolock is
+        // being enabled.
         context.desiredAddresses("node").stream()
                 .filter(node -> !returning.contains(node) && Ordering.reboots(graph, context, node.as("host")))
                 .forEach(node ->

@@ -21,8 +21,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Warns before a plan separates a service from the data in its local volumes: by moving a task to another node, or by removing a host. A plan does not
- * know which nodes have held a service's tasks, so every node that the service's constraints allow counts.
+ * Warns before a plan separates a service from the data in its local volumes: by moving a task to another node, or by
+ * removing a host. A plan does not know which nodes have run a service's tasks, so the rule assumes that every node
+ * allowed by the service's constraints holds data.
  */
 public final class StrandedVolumeWarning implements OrderRule {
 

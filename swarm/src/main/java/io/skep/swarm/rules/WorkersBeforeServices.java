@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Creates and updates services, and creates networks, only after all nodes have joined and have their labels. Secrets
- * and configs wait too, because a swarm that has no node in the state may still be abandoned.
+ * and configs wait too: until a node is in the state, a later run may dissolve the swarm as abandoned.
  */
 public final class WorkersBeforeServices implements OrderRule {
 

@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Checks a node after an engine outage, before the upgrade moves on to the next node. Every task assigned to the node
  * must run, every service that had all its tasks must have them again, and overlay networking must work if it did
- * before. Fails if the engine was rolled back to its previous version; the node accepts tasks again by then.
+ * before. The step also fails if the engine was rolled back to its previous version, although the node is active again
+ * by then.
  *
  * @param observe how long to wait before checking a second time, such as {@code 10s}; empty to check only once
  */
@@ -99,7 +100,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
             boolean shouldRun = task.path("DesiredState").asString("").equals("running")
                     && !wasDegraded(snapshot, task.path("ServiceID").asString(""));
             if (shouldRun && !ReplicaStatus.isRunning(task)) {
-                return Optional.of("a task on the node is " + ReplicaStatus.describe(task));
+                return Optional.of("a task on the node is " + ReplicaStatus.describeTask(task));
             }
         }
         if (hadOverlayConnectivity(context)

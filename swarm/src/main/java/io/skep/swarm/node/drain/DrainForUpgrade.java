@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Drains a node whose engine is about to be changed, and waits until its tasks run elsewhere. A manager is drained only
  * if the other managers have a quorum without it. Services that may surge start their extra tasks before the node's
- * tasks are stopped. If no other node can run those, the step fails without draining.
+ * tasks are stopped. If no other node can run the extra tasks, the step fails without draining.
  *
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  */

@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Drains a node at the user's request and waits until its tasks run elsewhere. If a service's tasks cannot be scheduled
- * on another node, the step restores the node's availability and fails, unless the user accepted that. The drain is
- * stored in the node's outputs, so that a plan can explain why the node is drained.
+ * on another node, the step restores the node's availability and fails, unless the user passed {@code -force}. The
+ * drain is stored in the node's outputs, so that a plan can explain why the node is drained.
  *
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  * @param onUnschedulable whether unschedulable tasks are {@link #REFUSED} or {@link #ACCEPTED}

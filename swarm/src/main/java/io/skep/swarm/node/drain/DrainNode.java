@@ -64,7 +64,8 @@ public record DrainNode(Address address) implements Step {
 
     private static boolean drain(EngineApi manager, String id) throws RemoteException, InterruptedException {
         Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
-        // Only a manager can be the last node. This saves thousands of workers from each listing all nodes.
+        // Only a manager can be the last node. Checking the role first avoids listing all nodes for each of thousands
+        // of workers.
         if (entry.isEmpty()
                 || (NodeDocument.isManager(entry.get())
                         && manager.list(ApiPath.to("/nodes")).size() == 1)) {

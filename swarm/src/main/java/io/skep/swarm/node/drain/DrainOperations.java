@@ -80,8 +80,8 @@ public record DrainOperations(
     }
 
     /**
-     * Returns the selected nodes that do not have the given availability ({@code active} or {@code drain}), or on which
-     * an earlier run is unfinished.
+     * Returns the selected nodes that do not have the given availability ({@code active} or {@code drain}), or whose
+     * drain an earlier run left unfinished.
      */
     public List<Address> nodesToChange(String availability, ReadContext context) {
         return selected.entrySet().stream()

@@ -92,7 +92,7 @@ public record SnapshotServices(Address address) implements Step {
                 if (services.add(service)) {
                     context.progress(
                             "warning: a task of " + describeService(context, service) + " on " + address.label()
-                                    + " is " + ReplicaStatus.describe(task) + " even before the node is drained");
+                                    + " is " + ReplicaStatus.describeTask(task) + " even before the node is drained");
                 }
             }
         }

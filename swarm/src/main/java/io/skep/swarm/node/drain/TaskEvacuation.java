@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * Moves the tasks off a node. Services that may surge start their extra tasks before the node's tasks are stopped. If
- * no other node can run those, the node is not drained. The evacuation is complete when as many tasks run elsewhere as
- * ran before.
+ * no other node can run the extra tasks, the node is not drained. The evacuation is complete when as many tasks run
+ * elsewhere as ran before.
  *
  * @param address the address of the node
  * @param surge which services may start extra tasks, as defined by {@link UpgradePolicy}

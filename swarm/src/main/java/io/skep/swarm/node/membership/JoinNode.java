@@ -22,8 +22,8 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Joins a host to the swarm unless it is already a member. The join token goes from a manager's response into the body
- * of a single request, and nowhere else.
+ * Joins a host to the swarm unless it is already a member. The join token is fetched from a manager and used only in
+ * the join request. It is never stored or logged.
  */
 public record JoinNode(Address address, Entries spec) implements Step {
 
@@ -71,7 +71,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
                 JOIN_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
                 () -> outputsIfReady(context, id));
-        // Another joining node may have removed the redirects from all hosts before this one was added.
+        // If no address is stale anymore, another node has already run the cleanup, possibly before this host's
+        // redirects were added.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
             AddressRedirect.removeAll(context.connect(address.as("host")));
         }

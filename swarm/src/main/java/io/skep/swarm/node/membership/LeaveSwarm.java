@@ -104,7 +104,7 @@ public record LeaveSwarm(
         }
         List<String> unmanaged = new ArrayList<>();
         for (ObjectNode service : engine.list(ApiPath.to("/services"))) {
-            if (!ServiceType.listOwned(context, service)) {
+            if (!ServiceType.isManaged(context, service)) {
                 unmanaged.add(service.path("Spec").path("Name").asString("?"));
             }
         }

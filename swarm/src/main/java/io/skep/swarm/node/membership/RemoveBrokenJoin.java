@@ -23,8 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Removes the orphaned node entries of an earlier join whose host disappeared before its node ID was stored. An entry
  * is orphaned if it has the host's name, is down, has no labels (skep sets them last), and belongs to no node in the
- * state. If a new leader does not know yet whether the node is down, the step waits. It is planned only if a join was
- * started but not seen to finish.
+ * state. If a new leader does not know yet whether the node is down, the step waits. The step is planned only after an
+ * interrupted join.
  */
 public record RemoveBrokenJoin(Address address) implements Step {
 

@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Demotes and promotes each manager that advertises a stale address, so that it advertises its current one, and then
- * removes the address redirects from all hosts. The node that has just joined stands in for that manager, and is
- * temporarily promoted if it is a worker. Changes no role if every address is current.
+ * removes the address redirects from all hosts. The node that has just joined acts as the manager in the meantime, and
+ * is temporarily promoted if it is a worker. Changes no role if every address is current.
  *
  * @param address the address of the node that has just joined
  */

@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  * the node is demoted and promoted again.
  *
  * @param node the manager
- * @param advertised the address in the Raft log, which uses {@code port}
+ * @param advertised the IP address in the Raft log
+ * @param port the port in the Raft log
  * @param current the address that the manager should advertise
  */
 public record StaleAddress(Address node, String advertised, String port, String current) {
@@ -46,13 +47,13 @@ public record StaleAddress(Address node, String advertised, String port, String 
         for (ObjectNode entry : Managers.execute(context, manager -> manager.list(managersPath))) {
             String observedAddress = entry.path("Status").path("Addr").asString("");
             if (!host(raftAddress(entry)).equals(observedAddress)) {
-                of(context, entry).ifPresent(found::add);
+                checkManager(context, entry).ifPresent(found::add);
             }
         }
         return found;
     }
 
-    private static Optional<StaleAddress> of(ApplyContext context, JsonNode entry)
+    private static Optional<StaleAddress> checkManager(ApplyContext context, JsonNode entry)
             throws RemoteException, InterruptedException {
         String id = entry.path("ID").asString("");
         for (Map.Entry<Address, Entries> node : context.outputs("node").entrySet()) {

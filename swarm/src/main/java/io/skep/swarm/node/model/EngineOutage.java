@@ -56,8 +56,8 @@ public final class EngineOutage {
     }
 
     /**
-     * Describes the outage that a change to one of a node's dependencies causes, as the end of a sentence. Returns
-     * empty if the engine keeps running.
+     * Describes the outage that a change to one of a node's dependencies causes, as a clause such as "which restarts"
+     * to append to the dependency's address. Returns empty if the engine keeps running.
      */
     public static Optional<String> describe(Change dependency) {
         if (!(dependency instanceof Change.Update update)) {

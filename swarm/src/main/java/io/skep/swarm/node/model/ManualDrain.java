@@ -31,8 +31,8 @@ public final class ManualDrain {
     }
 
     /**
-     * Returns the outputs that clear the manual drain, if there is one, after a step has set the node's availability
-     * regardless of it.
+     * Returns the outputs that clear the stored manual drain, or no outputs if there is none. Use this after resetting
+     * the node's availability to the configured value.
      */
     public static Entries clearIfSet(Entries stored) {
         return drainedAt(stored).isPresent() ? cleared() : Entries.NONE;

@@ -42,7 +42,7 @@ public record PreDrainSnapshot(
             Collection<String> degradedOnNode,
             boolean overlayConnected) {
         TreeMap<String, Long> running = new TreeMap<>();
-        // Waiting for a task that Swarm will not replace would never end.
+        // Do not count tasks that Swarm will not replace, because waiting for them would never end.
         services.forEach(each -> running.put(
                 each.id(), each.lossOn(nodeId).isPresent() ? each.runningElsewhere(nodeId) : each.totalRunning()));
         TreeSet<String> degraded = new TreeSet<>(degradedOnNode);

@@ -33,8 +33,8 @@ public record Quorum(int remaining, int reachable, boolean manager) {
 
     /**
      * Throws a non-retryable error if removing the node {@code id} would lose the quorum. Reads the managers twice,
-     * because a single read just after a leader change may be wrong. The caller decides what to do about the last
-     * manager.
+     * because a single read just after a leader change may be wrong. Does not throw for the last manager, so callers
+     * must check {@link #isLastManager} on the result.
      */
     public static Quorum checkRemoval(ApplyContext context, String name, String id)
             throws RemoteException, InterruptedException {

@@ -86,7 +86,7 @@ public record ReplicaStatus(
                 spec.path("Name").asString(""),
                 replicas - surges.values().stream().mapToLong(Long::longValue).sum(),
                 surges,
-                ServiceType.listOwned(context, service),
+                ServiceType.isManaged(context, service),
                 spec.path("UpdateConfig").path("Order").asString("").equals("start-first"),
                 running,
                 irreplaceable,
@@ -101,7 +101,7 @@ public record ReplicaStatus(
      * Returns a task's state, followed by Swarm's error message if there is one, such as {@code rejected No such
      * image}.
      */
-    public static String describe(JsonNode task) {
+    public static String describeTask(JsonNode task) {
         JsonNode status = task.path("Status");
         return (status.path("State").asString("unknown") + " "
                         + status.path("Err").asString(""))

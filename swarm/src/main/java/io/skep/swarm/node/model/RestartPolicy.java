@@ -23,7 +23,7 @@ final class RestartPolicy {
             return Optional.of("its restart condition is \"none\"");
         }
         long attempts = policy.path("MaxAttempts").asLong(0);
-        // Attempts within a window expire, so only a limit without one is certain.
+        // With a window, old attempts stop counting. The limit is certain to be reached only if there is no window.
         if (attempts == 0 || policy.path("Window").asLong(0) > 0) {
             return Optional.empty();
         }
