@@ -8,7 +8,10 @@ import java.util.Map;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Copies attributes of a spec into an Engine API document. An absent attribute leaves the document unchanged. */
+/**
+ * Copies attributes of a resource's spec into an Engine API JSON document. Each method takes the attribute's name and
+ * the name of the JSON field. An absent attribute leaves the document unchanged.
+ */
 public final class DocumentWriter {
 
     private final Entries spec;
@@ -60,7 +63,7 @@ public final class DocumentWriter {
     /** Writes an attribute that is a map of strings. */
     public DocumentWriter map(String name, String field) {
         if (spec.entries().containsKey(name)) {
-            map(document, field, Values.textMapOf(spec, name));
+            putMap(document, field, Values.textMapOf(spec, name));
         }
         return this;
     }
@@ -77,7 +80,7 @@ public final class DocumentWriter {
     }
 
     /** Sets a field to a map of strings. An empty map removes the field, because the engine omits empty maps. */
-    public static void map(ObjectNode document, String field, Map<String, String> texts) {
+    public static void putMap(ObjectNode document, String field, Map<String, String> texts) {
         if (texts.isEmpty()) {
             document.remove(field);
             return;

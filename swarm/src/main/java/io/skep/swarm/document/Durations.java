@@ -46,8 +46,8 @@ public final class Durations {
     }
 
     /**
-     * Converts an observed duration to a value. If {@code reference} has an equal duration under the key, its spelling
-     * is kept.
+     * Converts an observed duration to a value. If {@code reference} has an equal duration under the key, returns that
+     * value, so that {@code 90s} is not reported as a change to {@code 1m30s}.
      */
     public static Value toValue(long nanos, Entries reference, String key) {
         Optional<Long> matching = nanos(reference, key).filter(desired -> desired == nanos);

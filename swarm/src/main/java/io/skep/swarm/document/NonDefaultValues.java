@@ -57,7 +57,8 @@ public record NonDefaultValues(Map<String, Value> engineDefaults) {
         if (empty || value.equals(attribute.otherwise()) || value.equals(engineDefaults.get(path))) {
             return false;
         }
-        // Engines report an unset attribute that has no default as its zero value.
+        // Engines report an unset attribute as false, 0 or 0s, so these values count as unset if the schema has no
+        // default.
         return !(attribute.otherwise() instanceof Value.Nothing && isZero(value));
     }
 

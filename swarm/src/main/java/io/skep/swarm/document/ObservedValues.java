@@ -46,7 +46,7 @@ public final class ObservedValues {
     }
 
     /**
-     * Adds a duration if the node holds nanoseconds. An equal duration in {@code reference} determines the spelling.
+     * Adds a duration if the node holds nanoseconds. If {@code reference} has an equal duration, its notation is used.
      */
     public ObservedValues nanos(String name, JsonNode node, Entries reference) {
         if (node.isNumber()) {
@@ -63,7 +63,7 @@ public final class ObservedValues {
 
     /** Adds a map of strings. A missing node counts as an empty map. */
     public ObservedValues map(String name, JsonNode node) {
-        values.put(name, entries(node));
+        values.put(name, toEntries(node));
         return this;
     }
 
@@ -93,7 +93,7 @@ public final class ObservedValues {
         return texts;
     }
 
-    private static Entries entries(JsonNode node) {
+    private static Entries toEntries(JsonNode node) {
         TreeMap<String, Value> entries = new TreeMap<>();
         node.properties()
                 .forEach(property -> entries.put(

@@ -93,8 +93,8 @@ public final class OwnerLabels {
     }
 
     /**
-     * Returns the reason why an object that may have been imported is not managed by this state, or empty if it is
-     * managed. An imported object has no ownership labels, so its ID is compared with the state.
+     * Returns why an object is not managed by this state, or empty if it is managed. Also recognizes an imported
+     * object, which has no ownership labels, by comparing its ID with the state.
      *
      * @param storedOutputs the resource's outputs in the state
      * @param key the name of the output that holds the ID

@@ -25,24 +25,24 @@ final class LogParser implements MultiplexedStream.FrameListener {
 
     private final Consumer<LogLine> lines;
     private final Map<String, LogLine> partialLines = new LinkedHashMap<>();
-    private final LineAssembler terminal;
+    private final LineAssembler ttyAssembler;
     private final boolean framed;
 
     /**
      * Creates a parser.
      *
-     * @param terminal whether the tasks print to a TTY, in which case only a line feed marks the end of a message
+     * @param tty whether the tasks print to a TTY, in which case only a line feed marks the end of a message
      */
-    LogParser(boolean terminal, Consumer<LogLine> lines) {
-        this.framed = !terminal;
+    LogParser(boolean tty, Consumer<LogLine> lines) {
+        this.framed = !tty;
         this.lines = lines;
-        this.terminal = new LineAssembler((channel, text) -> lines.accept(parseMessage(channel, text)));
+        this.ttyAssembler = new LineAssembler((channel, text) -> lines.accept(parseMessage(channel, text)));
     }
 
     @Override
     public void onFrame(Channel channel, byte[] bytes) {
         if (!framed) {
-            terminal.onFrame(channel, bytes);
+            ttyAssembler.onFrame(channel, bytes);
             return;
         }
         boolean complete = bytes.length > 0 && bytes[bytes.length - 1] == '\n';
@@ -63,7 +63,7 @@ final class LogParser implements MultiplexedStream.FrameListener {
 
     /** Emits any final lines that lack a line feed. Call this when the stream has ended. */
     void finish() {
-        terminal.finish();
+        ttyAssembler.finish();
         partialLines.values().forEach(this::emit);
         partialLines.clear();
     }

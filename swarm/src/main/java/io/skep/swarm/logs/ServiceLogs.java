@@ -134,7 +134,7 @@ public final class ServiceLogs {
                 .path("TTY")
                 .asBoolean(false);
         TaskNames names = new TaskNames(context, manager);
-        LogParser parser = new LogParser(terminal, line -> stream(line, names, alreadyDelivered));
+        LogParser parser = new LogParser(terminal, line -> deliver(line, names, alreadyDelivered));
         ApiPath path = ApiPath.to("/services", service.path("ID").asString(""), "logs")
                 .with("stdout", "1")
                 .with("stderr", "1")
@@ -161,7 +161,7 @@ public final class ServiceLogs {
         }
     }
 
-    private void stream(LogLine line, TaskNames names, Map<String, Instant> alreadyDelivered) {
+    private void deliver(LogLine line, TaskNames names, Map<String, Instant> alreadyDelivered) {
         if (line.timestamp().isEmpty()) {
             listener.onNotice(MissingLines.explain(line.text(), context));
             return;

@@ -32,7 +32,8 @@ public final class TaskOutput {
         List<String> lines = new ArrayList<>();
         LogParser parser = new LogParser(terminal, line -> {
             if (line.taskId().equals(taskId)) {
-                // Cutting a long line could leave the start of a secret that redaction no longer recognizes.
+                // Omit a long line instead of truncating it: a truncated secret would no longer be recognized and
+                // redacted.
                 lines.add(
                         line.text().length() <= MAX_LINE_LENGTH
                                 ? line.text()

@@ -61,12 +61,12 @@ public final class ConfigNetworks {
         new DocumentWriter(spec, document).bool("ipv6", "EnableIPv6");
         ObjectNode ipam = DocumentWriter.getOrCreateObject(document, "IPAM");
         ipam.put("Driver", Values.textOf(spec, "ipam_driver").orElse("default"));
-        DocumentWriter.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
+        DocumentWriter.putMap(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
         ArrayNode pools = AddressPools.toIpamConfig(spec);
         if (!pools.isEmpty()) {
             ipam.set("Config", pools);
         }
-        DocumentWriter.map(document, "Options", Values.textMapOf(spec, "options"));
+        DocumentWriter.putMap(document, "Options", Values.textMapOf(spec, "options"));
         OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
         return document;
     }
@@ -97,7 +97,7 @@ public final class ConfigNetworks {
      */
     public static void applyDefaults(Map<Address, Resource> resources) {
         List<Resource> configNetworks = resources.values().stream()
-                .filter(each -> each.address().kind().equals(KIND))
+                .filter(resource -> resource.address().kind().equals(KIND))
                 .toList();
         for (Resource each : configNetworks) {
             resources.put(each.address(), withResolvedHosts(each, resources));

@@ -104,8 +104,8 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
     }
 
     /**
-     * Returns whether a network is the unlabeled {@code config_from} network that this step creates. It cannot belong
-     * to anyone else, because a plan is not applied if an unmanaged network has the name.
+     * Returns whether a network is the unlabeled {@code config_from} network that this step creates. No other tool can
+     * have created it, because skep refuses to apply a plan if an unmanaged network has the name.
      */
     private static boolean isOwnUnlabeledNetwork(Entries desired, ObjectNode network) {
         return NetworkDocument.usesConfigFrom(desired)

@@ -23,9 +23,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Detaches managed services from the deposed networks of a resource, with a rolling update of each service. By now the
- * services are also attached to the current network, so any two tasks share a network at all times. A service that is
- * not yet attached to the current network is attached to it.
+ * Detaches managed services from the deposed networks of a resource, with a rolling update of each service. Earlier
+ * steps have attached the services to the current network, so any two tasks share a network at all times. A service
+ * that those steps did not attach is attached here.
  */
 public record LeaveDeposedNetwork(Address address) implements Step {
 

@@ -101,7 +101,7 @@ final class NetworkDocument {
         }
         ObjectNode ipam = DocumentWriter.getOrCreateObject(document, "IPAM");
         ipam.put("Driver", Values.textOf(spec, "ipam_driver").orElse("default"));
-        DocumentWriter.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
+        DocumentWriter.putMap(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
         ArrayNode pools = AddressPools.toIpamConfig(spec);
         if (!pools.isEmpty()) {
             ipam.set("Config", pools);
@@ -111,7 +111,7 @@ final class NetworkDocument {
         if (Values.boolOf(spec, ENCRYPTED).orElse(false)) {
             options.put(ENCRYPTED, "");
         }
-        DocumentWriter.map(document, "Options", options);
+        DocumentWriter.putMap(document, "Options", options);
         OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
         return document;
     }

@@ -25,8 +25,8 @@ final class NetworkRemover {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /**
-     * The timeout after services were detached. It is long because a rolling update takes as long as its settings
-     * require.
+     * The timeout for removing a network that services were just detached from. It is long because their rolling
+     * updates may be slow.
      */
     private static final Duration ROLLING_UPDATE_TIMEOUT = Duration.ofHours(1);
 

@@ -147,8 +147,8 @@ public final class NetworkType implements ResourceType {
         Address address = delete.address();
         boolean hasSuccessor = switch (plan.change(address)) {
             case Change.Delete _, Change.Forget _ -> false;
-            // No two networks have the same subnets, so the observed values distinguish the deposed network from the
-            // current one.
+            // If the replacement destroys first, this delete may still be for an older, deposed network. Its values
+            // then differ from those of the network being replaced, because no two networks have the same subnets.
             case Change.Replace replace ->
                 replace.createBeforeDestroy() || !replace.before().equals(delete.before());
             case Change.Create _, Change.Update _, Change.NoOp _ ->

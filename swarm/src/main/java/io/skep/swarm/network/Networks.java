@@ -183,8 +183,8 @@ public final class Networks {
 
     /**
      * Returns the names that a spec uses for the networks a service is attached to, keyed by network ID. A deposed
-     * network counts as its replacement if the service is also attached to the replacement, or if the replacement does
-     * not exist yet.
+     * network gets the name of its replacement if the service is also attached to the replacement, or if the
+     * replacement does not exist yet.
      */
     public static SortedMap<String, String> referencesById(
             EngineReader manager, ReadContext context, List<String> references, List<String> attached)

@@ -39,7 +39,7 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsa
             Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(each -> !each.isIpv6());
             if (subnet.isPresent()) {
                 usableAddresses +=
-                        countUsable(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
+                        countAddresses(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
             }
         }
         List<Cidr> subnets = pools.stream()
@@ -63,7 +63,7 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsa
     }
 
     /** Counts the addresses of a range, without the network and broadcast addresses of its subnet. */
-    private static long countUsable(Cidr range, Cidr subnet) {
+    private static long countAddresses(Cidr range, Cidr subnet) {
         int reserved = (range.network().equals(subnet.network()) ? 1 : 0)
                 + (range.end().equals(subnet.end()) ? 1 : 0);
         return range.size()

@@ -38,7 +38,7 @@ final class ContentDocument {
         } else if (data.isEmpty()) {
             values.put(ContentSchema.UNKNOWN, Values.bool(true));
         } else {
-            return withContent(data, values.entries());
+            return withDecodedData(data, values.entries());
         }
         return values.entries();
     }
@@ -49,7 +49,7 @@ final class ContentDocument {
      */
     static Entries withContent(JsonNode object, Entries observed) {
         String data = object.path("Spec").path("Data").asString("");
-        Entries actual = withContent(data, Entries.NONE);
+        Entries actual = withDecodedData(data, Entries.NONE);
         boolean same = data.isEmpty()
                 || Values.textOf(observed, "value")
                         .map(text -> encodeBase64(text).equals(data))
@@ -59,7 +59,7 @@ final class ContentDocument {
         return same ? observed : observed.with("value", actual.get("value")).with("base64", actual.get("base64"));
     }
 
-    private static Entries withContent(String data, Entries entries) {
+    private static Entries withDecodedData(String data, Entries entries) {
         byte[] bytes = Base64.getDecoder().decode(data);
         try {
             String text = StandardCharsets.UTF_8

@@ -36,7 +36,7 @@ final class ContentName {
         return digest(first, lineage).equals(digest(second, lineage));
     }
 
-    /** Returns whether the spec's content is known, that is, no value is known only after apply. */
+    /** Returns whether the spec's content is known at plan time. */
     static boolean isKnown(Entries spec) {
         return spec.entries().values().stream().noneMatch(Value.Later.class::isInstance);
     }

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record RemoveContent(Address address) implements Step {
 
     /**
-     * Allows time for a service that was just updated to the new version, because its failure action may still roll it
-     * back.
+     * How long to wait until the object is no longer in use. A service that was just updated to a new version may still
+     * roll back to this one.
      */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -57,7 +57,7 @@ public record CreateService(Address address, Entries spec) implements Step {
                         options.auth())
                 .path("ID")
                 .asString("");
-        return ServiceType.outputNames(id, name);
+        return ServiceType.outputs(id, name);
     }
 
     private void requireManaged(ObjectNode service, ApplyContext context, String name) throws RemoteException {

@@ -118,7 +118,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             EngineReader manager, Registry.LookupResult.Resolved resolved, ImageName image)
             throws InterruptedException {
         try {
-            return PlatformEligibility.incompatibleNodes(
+            return PlatformEligibility.findMismatch(
                             manager.list(ApiPath.to("/nodes")), desired.spec(), resolved.platforms())
                     .map(mismatch -> mismatch.diagnostic(describeResource() + ": image " + image.text()));
         } catch (RemoteException e) {

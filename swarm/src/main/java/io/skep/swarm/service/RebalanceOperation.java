@@ -108,7 +108,7 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
                 .filter(address -> address.kind().equals("service"))
                 .filter(address -> services.stream()
                         .anyMatch(candidate -> hasName(candidate, ObjectNames.dockerName(address))
-                                && ServiceType.listOwned(context, candidate)))
+                                && ServiceType.isManaged(context, candidate)))
                 .toList();
         if (requested.isEmpty()) {
             return managed;

@@ -19,7 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Forces a rolling update of an unevenly spread service so that the swarm reschedules its tasks, and waits for it to
  * converge. The swarm can miss an even spread by one task while old and new tasks overlap, so the step retries. If the
- * spread stays uneven, the step stores it in the service's outputs as accepted.
+ * spread stays uneven, the step records it in the service's outputs, so that later rebalances skip the service until
+ * its spread changes.
  *
  * @param spec the service's spec in the state
  */

@@ -85,7 +85,7 @@ public final class ServiceType implements ResourceType {
     }
 
     /** Returns whether this state manages a service, either by its ownership labels or because it was imported. */
-    public static boolean listOwned(ReadContext context, ObjectNode service) {
+    public static boolean isManaged(ReadContext context, ObjectNode service) {
         return OwnerLabels.isManaged(
                 service.path("Spec").path("Labels"),
                 context,
@@ -121,7 +121,7 @@ public final class ServiceType implements ResourceType {
                                 ServiceReferences.byId(context, target.spec())),
                         OwnerLabels.keepImportedFlag(
                                 target.outputs(),
-                                outputNames(service.get().path("ID").asString(""), name)));
+                                outputs(service.get().path("ID").asString(""), name)));
     }
 
     @Override
@@ -130,7 +130,7 @@ public final class ServiceType implements ResourceType {
         return new ImagePinner(context, desired, target).pin(observed);
     }
 
-    static Entries outputNames(String id, String name) {
+    static Entries outputs(String id, String name) {
         return Entries.NONE.with(ID, Values.text(id)).with("name", Values.text(name));
     }
 
@@ -181,8 +181,7 @@ public final class ServiceType implements ResourceType {
                         service.path("Spec").path("Labels"),
                         context.ownership(),
                         kind(),
-                        outputNames(
-                                service.path("ID").asString(""),
+                        outputs(service.path("ID").asString(""),
                                 service.path("Spec").path("Name").asString(""))));
     }
 

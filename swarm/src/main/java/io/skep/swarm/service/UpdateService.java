@@ -76,12 +76,12 @@ public record UpdateService(
                 },
                 PausedUpdate::isPausedOrRolledBack,
                 options.auth());
-        return ServiceType.outputNames(id, name);
+        return ServiceType.outputs(id, name);
     }
 
     /**
-     * Forces an update if the last one was paused and the spec is unchanged. The swarm retries those tasks only when
-     * their template changes.
+     * Forces an update if the last one was paused and the spec is unchanged. The swarm retries the tasks of a paused
+     * update only when their template changes.
      */
     private static ObjectNode forceIfPaused(ObjectNode service, ObjectNode spec) {
         return PausedUpdate.isPaused(service) && EngineJson.isEquivalent(spec, service.path("Spec"))

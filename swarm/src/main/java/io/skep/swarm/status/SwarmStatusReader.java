@@ -126,7 +126,7 @@ public final class SwarmStatusReader {
                     .toList();
             statuses.add(new ServiceStatus(
                     spec.path("Name").asString(""),
-                    ServiceType.listOwned(context, service),
+                    ServiceType.isManaged(context, service),
                     TaskCounts.mode(spec.path("Mode")),
                     TaskCounts.actualCount(spec.path("Mode"), serviceTasks),
                     TaskCounts.desiredCount(spec.path("Mode"), serviceTasks),

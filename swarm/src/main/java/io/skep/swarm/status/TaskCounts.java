@@ -27,7 +27,7 @@ final class TaskCounts {
     }
 
     /**
-     * Returns the desired task count. For a global service, this is the number of tasks that the swarm itself wants to
+     * Returns the desired task count. For a global service, this is the number of tasks that the swarm has scheduled to
      * run.
      */
     static long desiredCount(JsonNode mode, List<ObjectNode> tasks) {

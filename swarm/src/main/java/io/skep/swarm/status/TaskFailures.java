@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The failures that a service has not yet recovered from. A task that keeps crashing is running most of the time, so
- * counting running tasks misses it.
+ * The task failures that a service has not yet recovered from. Counting running tasks does not reveal them, because a
+ * task in a crash loop is running most of the time.
  *
  * @param count the number of failed tasks
  * @param lastError the error of the task that failed last
@@ -21,7 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record TaskFailures(int count, String lastError) {
     public static final TaskFailures NONE = new TaskFailures(0, "");
 
-    /** A slot has recovered once it has gone this long without a failure, and twice as long as its failed tasks lasted. */
+    /**
+     * The minimum time without a failure after which a slot counts as recovered. After repeated failures, the time must
+     * also be twice the lifetime of the longest-lived failed task.
+     */
     private static final Duration RECOVERY_PERIOD = Duration.ofMinutes(10);
 
     /**

@@ -54,8 +54,8 @@ final class VolumeDocument {
                     .number("required", "RequiredBytes")
                     .number("limit", "LimitBytes");
         }
-        convertTopologies(spec, "requisite", cluster, "Requisite");
-        convertTopologies(spec, "preferred", cluster, "Preferred");
+        writeTopologies(spec, "requisite", cluster, "Requisite");
+        writeTopologies(spec, "preferred", cluster, "Preferred");
         Values.textMapOf(spec, "secrets")
                 .forEach((key, secret) ->
                         cluster.withArray("Secrets").addObject().put("Key", key).put("Secret", secret));
@@ -73,12 +73,12 @@ final class VolumeDocument {
         }
     }
 
-    private static void convertTopologies(Entries spec, String name, ObjectNode cluster, String field) {
+    private static void writeTopologies(Entries spec, String name, ObjectNode cluster, String field) {
         for (Value topology : Values.itemsOf(spec, name)) {
             ArrayNode list = DocumentWriter.getOrCreateObject(cluster, "AccessibilityRequirements")
                     .withArray(field);
             if (topology instanceof Entries segments) {
-                DocumentWriter.map(list.addObject(), "Segments", Values.textMapOf(segments, "segments"));
+                DocumentWriter.putMap(list.addObject(), "Segments", Values.textMapOf(segments, "segments"));
             }
         }
     }
@@ -111,8 +111,8 @@ final class VolumeDocument {
                 .put("labels", OwnerLabels.userLabels(volume.path("Labels")))
                 .block("access", access)
                 .block("capacity", capacity)
-                .blocks("requisite", convertTopologies(topologies.path("Requisite")))
-                .blocks("preferred", convertTopologies(topologies.path("Preferred")))
+                .blocks("requisite", readTopologies(topologies.path("Requisite")))
+                .blocks("preferred", readTopologies(topologies.path("Preferred")))
                 .entries();
     }
 
@@ -123,7 +123,7 @@ final class VolumeDocument {
         }
     }
 
-    private static List<Entries> convertTopologies(JsonNode documents) {
+    private static List<Entries> readTopologies(JsonNode documents) {
         List<Entries> topologies = new ArrayList<>();
         documents.forEach(each -> topologies.add(
                 new ObservedValues().map("segments", each.path("Segments")).entries()));

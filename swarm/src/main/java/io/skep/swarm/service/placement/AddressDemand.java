@@ -10,7 +10,7 @@ import io.skep.swarm.service.spec.ModeMapper;
  * @param tasks the number of concurrent tasks; for a global service, the number of nodes that are certain to be
  *     eligible
  * @param surge the number of additional tasks during a start-first update
- * @param virtualIps the number of virtual IPs, which is one for a service that has one
+ * @param virtualIps the number of virtual IPs: one per service with the endpoint mode {@code vip}
  */
 public record AddressDemand(long tasks, long surge, long virtualIps) {
 

@@ -23,7 +23,7 @@ public record PlatformEligibility(
      * Finds the incompatible nodes. Returns empty if the image supports all eligible nodes, or if its platforms are
      * unknown.
      */
-    public static Optional<PlatformEligibility> incompatibleNodes(
+    public static Optional<PlatformEligibility> findMismatch(
             List<ObjectNode> nodes, Entries spec, List<Platform> imagePlatforms) {
         List<String> allowedPlatforms = Values.textsOf(spec, "platforms");
         List<ObjectNode> eligible = Constraint.eligibleNodes(nodes, Values.textsOf(spec, "constraints")).stream()

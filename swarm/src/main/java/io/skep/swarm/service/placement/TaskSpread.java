@@ -51,7 +51,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
                 .path("Preferences")
                 .forEach(preference -> preferences.add(
                         preference.path("Spread").path("SpreadDescriptor").asString("")));
-        return new TaskSpread(counts, even(eligible, counts, hasCapacity, preferences));
+        return new TaskSpread(counts, isEven(eligible, counts, hasCapacity, preferences));
     }
 
     /** Returns a string that is equal for equal task counts on the same nodes. */
@@ -59,7 +59,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
         return counts.toString();
     }
 
-    private static boolean even(
+    private static boolean isEven(
             List<ObjectNode> nodes,
             Map<String, Long> counts,
             Map<String, Boolean> hasCapacity,
@@ -83,8 +83,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
         return evenAtThisLevel
                 && (preferences.isEmpty()
                         || groups.values().stream()
-                                .allMatch(group ->
-                                        even(group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
+                                .allMatch(group -> isEven(group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
     }
 
     private static long sum(List<ObjectNode> group, Map<String, Long> counts) {

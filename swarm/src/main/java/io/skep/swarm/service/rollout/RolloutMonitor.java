@@ -20,12 +20,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Evaluates successive snapshots of a service until it converges or fails. It holds no clock and no connection. Not
- * thread-safe.
+ * Evaluates successive snapshots of a service until it converges or fails. It performs no I/O, and the caller supplies
+ * the time. Not thread-safe.
  *
  * <p>The rollout fails when the tasks of one slot fail three times for the same reason, because waiting longer would
- * not help. A program may crash right after it starts, so running tasks count as stable only after {@link #STABILITY_PERIOD}. The
- * engine monitors a new task for the same period.
+ * not help. A program may crash right after it starts, so running tasks count as stable only after {@link
+ * #STABILITY_PERIOD}. The engine monitors a new task for the same period.
  */
 final class RolloutMonitor {
 
@@ -199,8 +199,8 @@ final class RolloutMonitor {
             progressListener.accept(taskName + " " + status);
         }
         if (task.hasFailed()) {
-            // The key omits the node and any IDs, because a slot may move and IDs would make every failure look
-            // different.
+            // Group failures by slot and error, without the node or any IDs. A slot may move to another node, and IDs
+            // would make every failure look different.
             String reason = task.error().replaceAll("[0-9a-f]{12,}", "...");
             String key = task.slot() + ": " + task.state() + ": " + reason;
             failedTasksByCause.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());

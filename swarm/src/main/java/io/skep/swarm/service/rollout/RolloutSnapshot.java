@@ -58,13 +58,13 @@ record RolloutSnapshot(
         return new RolloutSnapshot(
                 desiredCount,
                 current,
-                updating ? outdated(manager, id, current) : 0,
+                updating ? countOutdated(manager, id, current) : 0,
                 updateStatus.path("State").asString(""),
                 updateStatus.path("Message").asString(""),
                 hostnames);
     }
 
-    private static long outdated(EngineReader manager, String id, List<TaskSnapshot> current)
+    private static long countOutdated(EngineReader manager, String id, List<TaskSnapshot> current)
             throws RemoteException, InterruptedException {
         Set<String> updated = current.stream().map(TaskSnapshot::id).collect(Collectors.toSet());
         return manager.list(ApiPath.to("/tasks").withFilters(Map.of("service", List.of(id)))).stream()

@@ -39,8 +39,8 @@ final class CredentialSpecMapper {
     }
 
     /**
-     * Writes the credential spec. One that another tool set is kept, and a runtime config that is no longer used is
-     * removed.
+     * Writes the credential spec. Keeps a credential spec that another tool set, and removes runtime configs that are
+     * no longer used.
      *
      * @param configs the ID and name of each config, by its reference in the spec
      */

@@ -12,7 +12,8 @@ sealed interface FieldCodec permits ScalarCodec, ListCodec {
     void write(Entries block, String name, ObjectNode document, String field);
 
     /**
-     * Reads a field. Returns an absent value if the field is missing and {@code reference} does not set the attribute.
+     * Reads the value of the attribute {@code name} from a field. Returns an absent value if the field is missing and
+     * {@code reference}, the block that the result is compared with, does not set the attribute.
      */
     Value read(JsonNode node, Entries reference, String name);
 }

@@ -56,7 +56,7 @@ public final class FileMapper {
         Entries normalized = body;
         for (ContentKind kind : ContentKind.values()) {
             List<Value> files = blocks(body, kind).stream()
-                    .map(block -> normalize(block, kind))
+                    .map(block -> normalizeFile(block, kind))
                     .sorted(Comparator.comparing(FileMapper::target))
                     .<Value>map(block -> block)
                     .toList();
@@ -65,7 +65,7 @@ public final class FileMapper {
         return normalized;
     }
 
-    private static Entries normalize(Entries file, ContentKind kind) {
+    private static Entries normalizeFile(Entries file, ContentKind kind) {
         String source = Values.textOf(file, "source").orElse("");
         String name = source.isEmpty()
                 ? ""

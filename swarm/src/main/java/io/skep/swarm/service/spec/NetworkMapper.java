@@ -62,8 +62,8 @@ public final class NetworkMapper {
     }
 
     /**
-     * Writes the existing attachments in their current order, followed by new ones. If a network has no block in the
-     * spec, aliases that another tool set are kept.
+     * Writes the existing attachments in their current order, followed by new ones. If the spec has no {@code network}
+     * block for a network, any aliases that another tool set are kept.
      *
      * @param ids the network IDs, by reference in the spec
      * @param deposedIds the IDs of deposed networks, which stay attached until every service is on their replacements
@@ -98,7 +98,7 @@ public final class NetworkMapper {
         document.put("Target", id);
         block(spec, reference).ifPresent(block -> {
             DocumentWriter.list(document, "Aliases", sorted(Values.textsOf(block, "aliases")));
-            DocumentWriter.map(document, "DriverOpts", Values.textMapOf(block, "options"));
+            DocumentWriter.putMap(document, "DriverOpts", Values.textMapOf(block, "options"));
         });
         return document;
     }

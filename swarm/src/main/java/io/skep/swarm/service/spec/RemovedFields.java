@@ -21,8 +21,8 @@ public final class RemovedFields {
     private static final String ATTRIBUTES = "attributes";
 
     /**
-     * The JSON pointers of the blocks, which have no single field. A block is removed as a whole, and any part of it
-     * that remains in the spec is written again.
+     * The JSON pointers of the objects that nested blocks map to. If any attribute of a block is deleted, the whole
+     * object is removed, and the attributes that remain in the spec are written again.
      */
     private static final Map<String, String> BLOCK_POINTERS = Map.ofEntries(
             Map.entry("health", "/TaskTemplate/ContainerSpec/Healthcheck"),

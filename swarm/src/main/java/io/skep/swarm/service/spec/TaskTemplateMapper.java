@@ -33,8 +33,8 @@ final class TaskTemplateMapper {
     /**
      * Reads the restart policy and the log driver.
      *
-     * @param job whether the service is a job; the engine restarts only a job's failed tasks, even if the condition is
-     *     "any" or unset
+     * @param job whether the service is a job; for a job, the engine treats the condition "any" or an unset condition
+     *     as "on-failure"
      */
     static void read(JsonNode task, boolean job, Entries reference, ObservedValues values) {
         Entries restart = Values.entriesOf(reference, "restart");
