@@ -54,8 +54,8 @@ public final class ProvisionTypes {
     }
 
     /**
-     * Returns the resources plus what no single block can declare. Every engine that has a certificate depends on the
-     * certificate authority, which is added with default settings if the topology does not configure it.
+     * Returns the resources with the TLS dependencies that span several blocks. Every engine that has a certificate
+     * depends on the certificate authority, which is added with default settings if the topology does not configure it.
      */
     public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> result = new TreeMap<>(resources);

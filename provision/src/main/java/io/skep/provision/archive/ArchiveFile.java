@@ -10,9 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An image archive and the marker file in skep's data directory that tracks who created it. No marker means that the
- * archive existed before. The marker "begun" means that a build was interrupted. The marker "made" means that skep
- * built the archive and may delete it.
+ * An image archive, and the marker file in skep's data directory that tracks who created it.
+ *
+ * <ul>
+ * <li>Without a marker, the archive existed before skep managed it.
+ * <li>{@link #BUILD_STARTED} in the marker means that a build was interrupted.
+ * <li>{@link #BUILD_FINISHED} means that skep built the archive and may delete it.
+ * </ul>
  */
 record ArchiveFile(Path file, Path marker) {
 

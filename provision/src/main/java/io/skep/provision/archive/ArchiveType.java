@@ -58,8 +58,8 @@ public final class ArchiveType implements ResourceType {
     }
 
     /**
-     * Returns the steps for a changed archive. A new path replaces the old file, and a new build command rebuilds the
-     * same file.
+     * Returns the steps for a changed archive. If the path changed, the old file is removed and the new one is built.
+     * Otherwise the same file is rebuilt.
      */
     private static List<Step> rebuildSteps(Address address, Entries before, Entries after) {
         return before.get("file").equals(after.get("file"))

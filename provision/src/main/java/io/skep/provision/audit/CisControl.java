@@ -23,11 +23,11 @@ public record CisControl(String number, String title, String setting, Function<A
 
     /** Creates a control that applies only when an engine is running. */
     static CisControl forEngine(String number, String title, Function<AuditFacts, ControlResult> evaluator) {
-        return setting(number, title, "", evaluator);
+        return forSetting(number, title, "", evaluator);
     }
 
     /** Creates a control that checks a setting of the running engine. */
-    static CisControl setting(
+    static CisControl forSetting(
             String number, String title, String setting, Function<AuditFacts, ControlResult> evaluator) {
         return new CisControl(
                 number,

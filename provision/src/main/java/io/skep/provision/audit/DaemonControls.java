@@ -13,23 +13,23 @@ final class DaemonControls {
             CisControl.forEngine("2.1", "The engine runs rootless where possible", DaemonControls::checkRootless),
             requireSetting(
                     "2.2", "Traffic between containers on the default bridge is blocked", "icc", "true", "false"),
-            CisControl.setting("2.3", "The engine's log level is info", "log-level", facts -> {
+            CisControl.forSetting("2.3", "The engine's log level is info", "log-level", facts -> {
                 boolean debug = facts.setting("debug").filter("true"::equals).isPresent();
                 String level = debug ? "debug" : facts.setting("log-level").orElse("info");
                 return ControlResult.of(level.equals("info"), "the log level is " + level);
             }),
             requireSetting("2.4", "The engine is allowed to manage iptables rules", "iptables", "true", "true"),
-            CisControl.setting("2.5", "No insecure registries are configured", "insecure-registries", facts -> {
+            CisControl.forSetting("2.5", "No insecure registries are configured", "insecure-registries", facts -> {
                 boolean configured = facts.isSet("insecure-registries", "insecure-registry");
                 return ControlResult.of(
                         !configured, configured ? "insecure-registries is set" : "insecure-registries is not set");
             }),
-            CisControl.setting("2.6", "The storage driver is not aufs", "storage-driver", facts -> {
+            CisControl.forSetting("2.6", "The storage driver is not aufs", "storage-driver", facts -> {
                 String driver = Values.textOf(facts.info(), "driver").orElse("");
                 return ControlResult.of(!driver.equals("aufs"), "the storage driver is " + driver);
             }),
             CisControl.forEngine("2.7", "TCP clients must present a TLS certificate", DaemonControls::checkTls),
-            CisControl.setting("2.8", "Default ulimits are configured", "default-ulimits", facts -> {
+            CisControl.forSetting("2.8", "Default ulimits are configured", "default-ulimits", facts -> {
                 boolean configured = facts.isSet("default-ulimits", "default-ulimit");
                 return ControlResult.of(
                         configured,
@@ -37,38 +37,38 @@ final class DaemonControls {
                                 ? "default-ulimits is set"
                                 : "default-ulimits is not set; add options = { default-ulimits = { ... } }");
             }),
-            CisControl.setting("2.9", "User namespace remapping is enabled", "userns-remap", facts -> {
+            CisControl.forSetting("2.9", "User namespace remapping is enabled", "userns-remap", facts -> {
                 boolean remapped = facts.hasSecurityOption("name=userns");
                 return ControlResult.of(remapped, "users are " + (remapped ? "" : "not ") + "remapped");
             }),
             requireSetting("2.10", "The engine uses the default cgroup parent", "cgroup-parent", "", ""),
-            CisControl.setting(
+            CisControl.forSetting(
                     "2.11",
                     "The base device size is left at its default",
                     "storage-opts",
                     DaemonControls::checkBaseSize),
-            CisControl.setting(
+            CisControl.forSetting(
                     "2.12", "An authorization plugin controls client access", "authorization-plugins", facts -> {
                         boolean configured = facts.isSet("authorization-plugins", "authorization-plugin");
                         return ControlResult.of(
                                 configured, configured ? "a plugin is configured" : "no plugin is configured");
                     }),
-            CisControl.setting(
+            CisControl.forSetting(
                     "2.13", "Container logs are sent to a remote system", "log-driver", DaemonControls::checkLogDriver),
             requireSetting(
                     "2.14", "Containers cannot gain new privileges by default", "no-new-privileges", "false", "true"),
-            CisControl.setting("2.15", "Containers keep running while the engine restarts", "live-restore", facts -> {
+            CisControl.forSetting("2.15", "Containers keep running while the engine restarts", "live-restore", facts -> {
                 boolean enabled = Values.boolOf(facts.info(), "restore").orElse(false);
                 return facts.isInSwarm()
                         ? ControlResult.notApplicable("swarm nodes do not support live-restore")
                         : ControlResult.of(enabled, "live-restore is " + (enabled ? "on" : "off"));
             }),
             requireSetting("2.16", "The userland proxy is disabled", "userland-proxy", "true", "false"),
-            CisControl.setting("2.17", "The engine applies a default seccomp profile", "seccomp-profile", facts -> {
+            CisControl.forSetting("2.17", "The engine applies a default seccomp profile", "seccomp-profile", facts -> {
                 boolean enabled = hasDefaultSeccompProfile(facts);
                 return ControlResult.of(enabled, "system calls are " + (enabled ? "" : "not ") + "filtered");
             }),
-            CisControl.setting("2.18", "Experimental features are disabled", "experimental", facts -> {
+            CisControl.forSetting("2.18", "Experimental features are disabled", "experimental", facts -> {
                 boolean enabled = Values.boolOf(facts.info(), "experimental").orElse(false);
                 return ControlResult.of(!enabled, "experimental is " + (enabled ? "on" : "off"));
             }));
@@ -86,7 +86,7 @@ final class DaemonControls {
             return ControlResult.of(
                     value.equals(requiredValue), value.isEmpty() ? key + " is not set" : key + " is " + value);
         };
-        return CisControl.setting(number, title, key, evaluator);
+        return CisControl.forSetting(number, title, key, evaluator);
     }
 
     /** Returns whether the engine applies a seccomp profile to containers that do not specify one. */

@@ -80,8 +80,8 @@ final class SwarmControls {
     }
 
     /**
-     * Requires an odd number of managers, at most seven. An even number tolerates no more failures than one manager
-     * fewer.
+     * Requires an odd number of managers, at most seven. An even number adds no fault tolerance: four managers survive
+     * one failure, as three do.
      */
     private static ControlResult checkManagerCount(AuditFacts facts) {
         long managers = Values.longOf(facts.info(), "managers").orElse(0L);

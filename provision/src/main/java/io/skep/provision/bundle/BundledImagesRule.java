@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Warns at plan time about a service whose image is not in any bundle, so that the user does not find out by waiting
- * for it to start. Applies only if every engine gets its images from a bundle.
+ * Warns at plan time about a service whose image is not in any bundle. Without the warning, the user would notice only
+ * when the service fails to start. Applies only if every engine gets its images from a bundle.
  */
 public final class BundledImagesRule implements OrderRule {
 

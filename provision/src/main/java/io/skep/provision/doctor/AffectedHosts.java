@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts on which a plan will install an engine, or which it will join to the swarm. Hosts that the same plan
+ * The hosts on which a plan installs an engine, and the hosts that it joins to the swarm. Hosts that the same plan
  * creates are excluded, because they cannot be checked in advance. Hosts that were unreachable during the refresh are
  * excluded too; their steps report the failure.
  *
  * @param installing the hosts that get an engine or a different engine version
- * @param firstInstall the installing hosts that have no engine yet and must download packages
+ * @param firstInstall the subset of {@code installing} that has no engine yet and must download packages
  * @param joining the hosts that become swarm nodes
  * @param members the hosts that are swarm nodes and remain so
  */

@@ -6,8 +6,9 @@ import io.skep.provision.engine.step.EngineProblem;
  * An error or warning from a host check.
  *
  * @param fatal true if the problem prevents a swarm from working, false for a warning
- * @param check the name of the check, one of {@code disk storage clock pools engine swarm mtu dns kernel port reach
- *     system networking node service hostname}
+ * @param check the name of the check, such as {@code disk}, {@code clock}, {@code engine}, {@code dns} or {@code port}.
+ *     The others are {@code storage}, {@code pools}, {@code swarm}, {@code mtu}, {@code kernel}, {@code reach}, {@code
+ *     system}, {@code networking}, {@code certificate}, {@code node}, {@code service} and {@code hostname}.
  * @param host the display name of the affected host; empty if the finding is not about a single host
  * @param message a description of the problem
  * @param remedy how to fix the problem

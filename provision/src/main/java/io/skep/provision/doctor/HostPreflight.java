@@ -19,10 +19,10 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Runs the doctor's checks on the hosts where a plan installs an engine or that it joins to the swarm, and rejects a
- * plan that is certain to fail there. This takes a few seconds, about twenty if a port is blocked, and less than two
- * minutes if a host does not respond. {@link EnginePreflight} then checks the engine changes, which includes
- * downloading the packages of an upgrade.
+ * Runs the checks of {@code skep doctor} on the hosts that a plan gives an engine or joins to the swarm, and rejects a
+ * plan that is certain to fail there. The checks take a few seconds, about twenty seconds if a port is blocked, and
+ * less than two minutes if a host does not respond. {@link EnginePreflight} then checks the engine changes, which
+ * includes downloading the packages of an upgrade.
  *
  * @param now this machine's clock
  * @param listener is notified of the hosts that are being checked

@@ -72,7 +72,10 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         return HostChecks.of(pools, subnets);
     }
 
-    /** Returns whether a host is, or will be, a manager. A host that will not be a node counts as a manager. */
+    /**
+     * Returns whether a host is, or will be, a manager. Also returns true for a host that the topology does not put in
+     * the swarm.
+     */
     public boolean isManager(Address host) {
         return spec(host.as("node"))
                 .flatMap(node -> Values.textOf(node, "role"))

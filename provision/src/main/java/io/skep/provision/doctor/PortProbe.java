@@ -123,7 +123,10 @@ public final class PortProbe {
                 : PortProbeResult.State.UNKNOWN;
     }
 
-    /** Returns whether a connection came from an unknown address, which may belong to one of the hosts behind NAT. */
+    /**
+     * Returns whether a line of receiver output shows a connection from an address that belongs to no endpoint. The
+     * connection may come from a host behind NAT.
+     */
     private boolean isUnknownSource(String line, SwarmPort port) {
         String prefix = "tcp " + port.number() + " ";
         return line.startsWith(prefix)

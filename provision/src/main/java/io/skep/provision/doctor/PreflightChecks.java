@@ -32,7 +32,7 @@ record PreflightChecks(
         List<Finding> findings = new ArrayList<>(checked.installProblems());
         requirements.checks().of(checked.name(), checked.inspection()).stream()
                 .filter(each -> isRelevant(host, each))
-                // Only a warning: the local clock may be the wrong one.
+                // Clock skew is only a warning here, because this machine's clock may be the wrong one.
                 .map(each -> each.check().equals("clock") ? each.asWarning() : each)
                 .forEach(findings::add);
         return findings;
@@ -65,8 +65,8 @@ record PreflightChecks(
         List<Finding> findings = new ArrayList<>();
         referenceHost().ifPresent(other -> findings.addAll(checkClocks(other)));
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
-        for (Map.Entry<Address, CheckedHost> each : checkedHosts.entrySet()) {
-            inspections.put(each.getValue().name(), each.getValue().inspection());
+        for (Map.Entry<Address, CheckedHost> entry : checkedHosts.entrySet()) {
+            inspections.put(entry.getValue().name(), entry.getValue().inspection());
         }
         requirements.checks().compareHosts(inspections).stream()
                 .filter(each -> each.check().equals("mtu"))

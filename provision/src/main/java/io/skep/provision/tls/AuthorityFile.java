@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores the CA's certificates and private keys in one file in the data directory. The file is replaced atomically and
- * is readable only by its owner. The keys are stored nowhere else.
+ * is readable only by its owner. The CA's outputs in the state never contain the keys.
  *
  * @param dataDirectory the topology's data directory
  */
@@ -42,10 +42,10 @@ record AuthorityFile(Path dataDirectory) {
 
     /** Returns the stored CA, or empty if the file does not exist. */
     Optional<CertificateAuthority> read() {
-        return PrivateFiles.read(path()).map(this::read);
+        return PrivateFiles.read(path()).map(this::parse);
     }
 
-    private CertificateAuthority read(String text) {
+    private CertificateAuthority parse(String text) {
         try {
             JsonNode file = JSON.readTree(text);
             List<CaCertificate> previous = new ArrayList<>();

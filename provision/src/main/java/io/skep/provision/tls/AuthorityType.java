@@ -49,8 +49,8 @@ public final class AuthorityType implements ResourceType {
     }
 
     /**
-     * Reads the CA. A CA in the state counts as present even if this machine does not have its keys, although it then
-     * cannot sign.
+     * Reads the CA. A CA in the state is reported as present even if this machine does not have its private key. In
+     * that case this machine cannot sign certificates.
      */
     @Override
     public Observed read(ReadContext context, RefreshTarget target) {

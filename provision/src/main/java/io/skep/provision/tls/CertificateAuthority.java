@@ -55,7 +55,7 @@ public record CertificateAuthority(
         return load(context, context.outputs(ADDRESS));
     }
 
-    /** Loads the CA, using {@code outputs} as its outputs in the state. */
+    /** Loads the CA as {@link #load(ReadContext)} does, but from the given outputs instead of those in the context. */
     static Optional<CertificateAuthority> load(ReadContext context, Entries outputs) {
         Optional<CertificateAuthority> fromState = fromOutputs(outputs);
         Optional<CertificateAuthority> fromFile = new AuthorityFile(context.dataDirectory()).read();
@@ -89,7 +89,10 @@ public record CertificateAuthority(
         }
     }
 
-    /** Returns whether the CA in a data directory is the one in the state, or its successor. */
+    /**
+     * Returns whether the data directory holds the same CA as the state, or a CA that replaced it. If the state has no
+     * CA, any readable local CA counts.
+     */
     public static boolean isCurrent(Path dataDirectory, State state) {
         Optional<CertificateAuthority> fromState =
                 state.resource(ADDRESS).map(ResourceState::outputs).flatMap(CertificateAuthority::fromOutputs);
@@ -99,7 +102,7 @@ public record CertificateAuthority(
                     .filter(local -> fromState.map(local::isSameOrSuccessorOf).orElse(true))
                     .isPresent();
         } catch (UserError e) {
-            // Refreshing the CA reports the damage. It must not prevent reading the state.
+            // The next refresh of the CA reports the damaged file. The damage must not prevent reading the state.
             return false;
         }
     }
@@ -147,8 +150,9 @@ public record CertificateAuthority(
     }
 
     /**
-     * Returns the CA that results from rotating to {@code next}. If {@code overlap} is true, the existing certificates
-     * remain trusted.
+     * Returns the CA that results from rotating to {@code next}.
+     *
+     * @param overlap whether the existing CA certificates remain trusted
      */
     CertificateAuthority rotateTo(CaCertificate next, boolean overlap, Instant now, String newRotation) {
         List<CaCertificate> trusted = new ArrayList<>(previous);

@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Checks a certificate against its requirements. The resulting status is an observed value that plans store and other
- * code compares.
+ * Checks a certificate against its requirements. The resulting status is stored in plans and compared by other code, so
+ * its wording must not change.
  *
  * @param issuers the accepted CAs
  * @param keyType the required key type, as named in a topology

@@ -7,7 +7,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 
-/** Relates the files in a workspace's data directory to hosts, the CA and its clients. */
+/**
+ * Determines which key files in a workspace's data directory are still used by the hosts, the CA or the clients in a
+ * state.
+ */
 public record CheckoutKeys(Path dataDirectory) implements KeyUsage {
     @Override
     public boolean hasCurrentCa(State state) {
@@ -22,7 +25,8 @@ public record CheckoutKeys(Path dataDirectory) implements KeyUsage {
             return state.resource(owner).isPresent();
         }
         String key = "/" + file.replaceFirst("\\.pub$", "");
-        // A pending host may have the key installed before its outputs say so.
+        // A host whose creation is unfinished may already have the key installed, although its outputs do not name the
+        // key yet.
         return state.resources().values().stream()
                 .filter(each -> each.address().kind().equals("host"))
                 .anyMatch(host -> host.isPending()

@@ -66,8 +66,8 @@ public final class ClientType implements ResourceType {
     }
 
     /**
-     * Reads the client's files, which exist on only one machine. If this machine has neither the files nor the CA's
-     * key, uses the certificate in the state.
+     * Reads the client's files, which exist only on the machine that issued them. If this machine has neither the files
+     * nor the CA's key, the certificate in the state is checked instead.
      */
     @Override
     public Observed read(ReadContext context, RefreshTarget target) {

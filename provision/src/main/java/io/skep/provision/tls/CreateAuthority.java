@@ -18,7 +18,7 @@ import java.util.Optional;
  * Creates the topology's CA, rotates it when due, and stops trusting previous CAs after the overlap period. The private
  * keys are stored only on the machine that runs skep.
  *
- * <p>Idempotent: the action follows from the CA file and the spec.
+ * <p>Idempotent: the step decides what to do by comparing the CA file with the spec.
  */
 public record CreateAuthority(Address address, Entries spec) implements Step {
 

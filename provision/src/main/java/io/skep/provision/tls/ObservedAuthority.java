@@ -53,8 +53,8 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
     }
 
     /**
-     * Returns the observed {@code ca} block. Any key that can sign for the certificate counts as the configured key,
-     * however it is encoded.
+     * Returns the observed {@code ca} block. If this machine has a private key for the configured certificate, the
+     * configured key is reported, so that a different encoding of the same key is not a difference.
      */
     private Entries observedCustomCa(Entries configured) {
         String configuredPem =

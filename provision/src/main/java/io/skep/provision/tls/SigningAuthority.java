@@ -3,7 +3,10 @@ package io.skep.provision.tls;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.UserError;
 
-/** Loads the CA for a step that needs to sign, and fails with a helpful message if the CA or its key is missing. */
+/**
+ * Loads the CA for a step that signs certificates. If the CA or its private key is missing, the error tells the user
+ * how to get it.
+ */
 final class SigningAuthority {
 
     /** The advice to show when the CA's key is on another machine. */

@@ -10,7 +10,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * A CA that belongs to no topology, like the one that Docker Machine's store keeps for all of a user's machines.
+ * A CA that is independent of any topology. Docker Machine keeps one such CA for all of a user's machines.
  *
  * @param certificate the CA certificate in PEM format
  * @param key the private key in PEM format, which must never be printed or logged

@@ -130,7 +130,10 @@ public final class TlsBlock implements BlockType {
         return resources;
     }
 
-    /** Returns the value of {@code rotate.servers}. Changing it replaces every engine's certificate. */
+    /**
+     * Returns the value of {@code rotate.servers}, if it is set. Changing that value replaces every engine's
+     * certificate.
+     */
     public static Optional<String> serversRotation(SortedMap<Address, Resource> resources) {
         return Optional.ofNullable(resources.get(CertificateAuthority.ADDRESS))
                 .flatMap(authority -> Values.textOf(authority.spec(), AuthoritySpec.SERVERS));

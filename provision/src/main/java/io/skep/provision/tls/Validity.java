@@ -20,8 +20,8 @@ public final class Validity {
     }
 
     /**
-     * Returns when renewal is due: 30 days before expiry, or at the last third of the lifetime if that is shorter than
-     * 90 days.
+     * Returns when renewal is due: 30 days before expiry. A certificate that is valid for less than 90 days is due
+     * after two thirds of its lifetime.
      */
     static Instant renewalTime(X509Certificate certificate) {
         Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), expiry(certificate));

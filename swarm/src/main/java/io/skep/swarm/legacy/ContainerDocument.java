@@ -96,9 +96,9 @@ record ContainerDocument(String image, LegacyArguments arguments) {
     }
 
     /**
-     * Returns the ways in which a container differs from those that skep creates and that no topology attribute can
-     * express. The sentences are values of the {@code unlike} attribute, so they are part of a saved plan's
-     * fingerprint.
+     * Returns the ways in which a container deviates from the ones that skep creates, limited to those that no topology
+     * attribute can describe. The sentences become the value of the {@code unlike} attribute and are part of a saved
+     * plan's fingerprint, so their wording must not change.
      */
     static List<String> findDeviations(LegacyContainer existing) {
         List<String> deviations = new ArrayList<>();

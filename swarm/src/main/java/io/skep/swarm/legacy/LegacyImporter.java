@@ -29,7 +29,7 @@ public final class LegacyImporter {
     private LegacyImporter() {}
 
     /**
-     * Returns what a refresh will observe once the IDs of the host's containers are in the state.
+     * Reads the host's containers as a refresh would if their IDs were already in the state.
      *
      * @param importId the name or ID of one of those containers
      */

@@ -25,8 +25,8 @@ import java.util.Set;
 final class LegacyRefresher {
 
     /**
-     * The output for the store in which engines before 23.0 keep their networks. docker-machine users configured it
-     * along with legacy Swarm.
+     * The output that holds the engine's {@code --cluster-store}, the key-value store in which engines before 23.0 keep
+     * their overlay networks. docker-machine users configured it along with legacy Swarm.
      */
     static final String CLUSTER_STORE = "cluster_store";
 
@@ -65,12 +65,12 @@ final class LegacyRefresher {
             if (reason.isEmpty()) {
                 owned.put(role, found.get());
             } else if (foreign.isEmpty() && expectedRoles().contains(role)) {
-                // If both containers are foreign, report the manager, whose name imports both.
+                // If both containers are unmanaged, report the manager. An import by its name adopts both.
                 foreign = Optional.of(foreignContainer(engine, found.get(), reason.get()));
             }
         }
-        // A resource that is being destroyed is still present, even if a foreign container has since taken the other
-        // name.
+        // During a destroy, report the owned container as present even if an unmanaged container now has the other
+        // role's name.
         boolean destroying = target.desired().isEmpty() && !owned.isEmpty();
         if (foreign.isPresent() && !destroying) {
             return foreign.get();
@@ -118,8 +118,8 @@ final class LegacyRefresher {
     private static void putManagerValues(ObservedValues values, Optional<LegacyContainer> manager, Entries spec) {
         for (String name :
                 List.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS)) {
-            // Manager settings cannot be observed and have no effect on a host without a manager, so default to the
-            // spec.
+            // A host without a manager has no manager settings to observe. Report the spec's values, so that they do
+            // not show as differences.
             values.put(name, spec.get(name));
         }
         manager.map(LegacyContainer::arguments)

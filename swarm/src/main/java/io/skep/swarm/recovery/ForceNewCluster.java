@@ -52,8 +52,8 @@ public record ForceNewCluster(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, host);
-        // Wait until the engine reports that it is a manager. If it gets the request earlier, it stops responding
-        // altogether.
+        // Wait until the engine reports that it is a manager. An engine that receives /swarm/init earlier stops
+        // responding altogether.
         Membership before = context.poll(
                 TIMEOUT,
                 ObjectNames.displayName(host) + ": the engine does not report that it is a manager",

@@ -14,8 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  * A recovery that was interrupted after it forced a new single-manager cluster. The node list then still contains
  * managers that are not Raft members.
  *
- * <p>A worker that is being promoted looks the same. A recovery is therefore detected only if the host also has a saved
- * copy of the Raft log, and the caller must ask for confirmation before resuming it.
+ * <p>A worker that is being promoted also appears as a manager that is not a Raft member. A recovery is therefore
+ * detected only if the host also has a saved copy of the Raft log, and the caller must ask for confirmation before
+ * resuming it.
  *
  * @param host the host of the only manager
  * @param staleManagers the hostname and ID of each leftover manager

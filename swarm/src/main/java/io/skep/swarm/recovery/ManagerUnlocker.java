@@ -31,9 +31,9 @@ public final class ManagerUnlocker {
     private ManagerUnlocker() {}
 
     /**
-     * Tries every manager, even after one has failed.
+     * Unlocks every locked manager, and continues after a failure.
      *
-     * @param keyProvider called only for a manager that is locked
+     * @param keyProvider supplies the unlock key; called only for a manager that is locked
      * @param onUnlocked called as soon as a manager is unlocked
      */
     public static UnlockResult unlockAll(

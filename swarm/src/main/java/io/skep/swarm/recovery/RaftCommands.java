@@ -18,7 +18,8 @@ final class RaftCommands {
     private static final String VOTE_PATTERN =
             "logterm: [0-9]+, index: [0-9]+[^]]*\\] (sent|cast|ignored|rejected) Msg(Pre)?Vote";
 
-    // Copying a live log is safe: a torn write at its end is not an entry yet, and the engine repairs it.
+    // Copying a log that is in use is safe. A partial write at its end is not a valid entry yet, and the engine repairs
+    // it at startup.
     private static final String COPY_SCRIPT = """
             [ -e "$2" ] && exit 0
             rm -rf "$2.part" && cp -a "$1/swarm" "$2.part" && mv "$2.part" "$2"

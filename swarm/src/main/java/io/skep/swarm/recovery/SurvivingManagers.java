@@ -33,10 +33,10 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
             throws RemoteException, InterruptedException {
         List<Survivor> survivors = new ArrayList<>();
         for (Address host : leaderless.responding()) {
-            survivors.add(new Survivor(host, position(context, host)));
+            survivors.add(new Survivor(host, readPosition(context, host)));
         }
         return new SurvivingManagers(
-                best(survivors).host(),
+                selectBest(survivors).host(),
                 survivors.stream()
                         .map(survivor -> ObjectNames.displayName(survivor.host()) + ": "
                                 + survivor.position().describe())
@@ -44,7 +44,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
     }
 
     /** Selects the highest exact position, unless another manager's file names prove that its log is longer. */
-    private static Survivor best(List<Survivor> survivors) {
+    private static Survivor selectBest(List<Survivor> survivors) {
         Optional<Survivor> bestExact = furthest(survivors, true, RaftPosition.BY_TERM);
         Optional<Survivor> bestEstimated = furthest(survivors, false, RaftPosition.BY_INDEX);
         return Stream.of(bestExact, bestEstimated)
@@ -62,7 +62,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
                         .thenComparing(Comparator.comparing(Survivor::host).reversed()));
     }
 
-    private static RaftPosition position(ReadContext context, Address host)
+    private static RaftPosition readPosition(ReadContext context, Address host)
             throws RemoteException, InterruptedException {
         ReadOnlyConnection connection = context.connectReadOnly(host);
         Optional<RaftPosition> logged = RaftPosition.parseLogLine(

@@ -30,10 +30,11 @@ import java.util.function.UnaryOperator;
  */
 public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPath, Consumer<String> warnings) {
     /**
-     * Returns an engine and a client's files, without contacting the host.
+     * Returns an engine's endpoint and a client's certificate directory, without contacting the host.
      *
-     * @param host its name or address; may be empty if only one engine accepts TLS clients
-     * @param client empty for the first client
+     * @param host the host's name or resource address; may be empty if only one engine accepts TLS clients
+     * @param client the client's name; if empty, the first client in the state is used
+     * @throws UserError if the host or the client is unknown, or if the client's files are not on this machine
      */
     public TlsEngine find(State state, Optional<String> host, Optional<String> client) {
         SortedMap<String, String> endpoints = endpointsByHost(state);
