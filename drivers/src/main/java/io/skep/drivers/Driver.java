@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Creates, finds and destroys hosts of one kind. A built-in driver is a subpackage of this package and one entry in
- * {@link io.skep.drivers.registry.Drivers}. Implementations must be thread-safe and must keep nothing in memory that a
- * later run needs: a driver stores such information as tags on what it creates.
+ * {@link io.skep.drivers.registry.Drivers}. Implementations must be thread-safe. They must not rely on memory for
+ * anything that a later run needs, and instead store it as tags on the resources that they create.
  *
  * <p>Every driver passes the same contract test:
  *
@@ -65,8 +65,8 @@ public interface Driver {
 
     /**
      * Returns what must be installed or started on the machine that runs skep before {@link #create} can work with
-     * these settings. Read-only: skep asks the user first. No other method of a driver may install anything on that
-     * machine.
+     * these settings. This method installs nothing itself: skep runs the returned steps after the user approves them.
+     * No other method of a driver may install anything on that machine.
      */
     default List<LocalSetup> localSetup(Entries settings) throws InterruptedException {
         return List.of();
@@ -121,8 +121,9 @@ public interface Driver {
     }
 
     /**
-     * Returns the settings with the values that come from other files filled in, as the plan shows and stores them.
-     * Called while the topology is loaded. Throws {@link io.skep.plans.failure.UserError} if such a file is invalid.
+     * Returns the settings, completed with values from the environment or from other files, such as an {@code
+     * ssh_config}. The plan shows and stores the result. Called while the topology is loaded. Throws {@link
+     * io.skep.plans.failure.UserError} if such a file is invalid.
      */
     default Entries completed(Entries settings, Beside beside) {
         return settings;
@@ -130,7 +131,8 @@ public interface Driver {
 
     /**
      * Returns the values that this driver uses for omitted optional settings, as far as they are known without a
-     * request. Price lists match against them. Schema defaults, and false for a boolean, need not be listed.
+     * request. Cost estimation uses them to match a host to a price. Defaults that the schema declares may be omitted,
+     * and so may booleans that default to false.
      */
     default Entries defaults(Entries settings) {
         return Entries.NONE;

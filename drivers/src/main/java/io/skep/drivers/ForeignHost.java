@@ -3,8 +3,8 @@ package io.skep.drivers;
 import io.skep.plans.failure.UserError;
 
 /**
- * Thrown when a host's name is taken by something that skep did not create, or created for another state. The driver
- * has not modified it.
+ * Thrown when a host's name is taken by something that skep did not create, or that belongs to another topology or
+ * lineage. The driver has not modified it.
  */
 public final class ForeignHost extends UserError {
     private static final long serialVersionUID = 1L;

@@ -3,8 +3,8 @@ package io.skep.drivers;
 import java.util.function.Consumer;
 
 /**
- * Software that a driver must install or start on the machine that runs skep. It runs only with the user's approval, before the first step of an
- * apply. Equal instances run once.
+ * A step that installs or starts software that a driver needs on the machine that runs skep. It runs only with the
+ * user's approval, before the first step of an apply. If several hosts need equal steps, the step runs once.
  */
 public interface LocalSetup {
 

@@ -43,7 +43,10 @@ public final class LoginKey {
         return Files.exists(file());
     }
 
-    /** Returns the public key, and generates the pair if there is none. If the state is encrypted, the backend has the pair when this returns. */
+    /**
+     * Returns the public key, and generates the pair if there is none. If the state is encrypted, also uploads the pair
+     * to the backend before returning.
+     */
     public String ensure() {
         try {
             String line;

@@ -61,12 +61,18 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
         return new LocalPaths(folder).resolve(path);
     }
 
-    /** Same as {@link #of(ReadContext, Entries)}, for drivers compiled against the type's former name. */
+    /**
+     * Delegates to {@link #of(ReadContext, Entries)}. Kept for binary compatibility with drivers that use the older
+     * context type.
+     */
     public static Site of(Window context, Entries settings) {
         return of((ReadContext) context, settings);
     }
 
-    /** Same as {@link #of(ApplyContext, Entries)}, for drivers compiled against the type's former name. */
+    /**
+     * Delegates to {@link #of(ApplyContext, Entries)}. Kept for binary compatibility with drivers that use the older
+     * context type.
+     */
     public static Site of(World context, Entries settings) {
         return of((ApplyContext) context, settings);
     }

@@ -133,13 +133,13 @@ public final class SshKey {
     }
 
     private interface Encoder {
-        void to(DataOutputStream out) throws IOException;
+        void writeTo(DataOutputStream out) throws IOException;
     }
 
     private static byte[] encode(Encoder encoder) {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
         try {
-            encoder.to(new DataOutputStream(buffer));
+            encoder.writeTo(new DataOutputStream(buffer));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

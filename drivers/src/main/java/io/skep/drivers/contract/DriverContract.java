@@ -45,8 +45,8 @@ public abstract class DriverContract extends HostContract {
     }
 
     /**
-     * Looks up a host that is not in the state, as a plan does. Only in this case may a driver report that it is
-     * unavailable.
+     * Looks up a host that is not in the state, as a plan does. A driver that is unavailable counts as having no such
+     * host, which is allowed only before the host is created.
      */
     private Optional<Found> findBeforeCreate() throws Exception {
         try {

@@ -22,7 +22,7 @@ record EndpointResolver(Site site) {
     /** Returns the endpoint of the host at {@code address}. */
     Endpoint endpoint(String address) {
         Entries settings = site.settings();
-        Endpoint host = endpoint(address, settings, user(settings, "root"), credentials(settings));
+        Endpoint host = buildEndpoint(address, settings, user(settings, "root"), credentials(settings));
         return resolveJumps(settings, host).map(host::through).orElse(host);
     }
 
@@ -63,11 +63,11 @@ record EndpointResolver(Site site) {
                         Optional.empty(),
                         hostCredentials.extraKeys(),
                         usesSshConfig() ? Fallback.ALL : hostCredentials.fallback());
-        Endpoint endpoint = endpoint(address, jump, user(jump, host.user()), effective);
+        Endpoint endpoint = buildEndpoint(address, jump, user(jump, host.user()), effective);
         return previous.map(endpoint::through).orElse(endpoint);
     }
 
-    private Endpoint endpoint(String address, Entries settings, String user, Credentials credentials) {
+    private Endpoint buildEndpoint(String address, Entries settings, String user, Credentials credentials) {
         return new Endpoint(
                 address,
                 Values.longOf(settings, "port").orElse(22L).intValue(),

@@ -107,7 +107,7 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
         List<Path> present = config.keys().stream()
                 .filter(key -> Files.exists(key) || Files.exists(Path.of(key + ".pub")))
                 .toList();
-        // If none exists, the first is kept so that a failed login names it.
+        // If none of the key files exists, keep the first so that the login error names it.
         List<Path> keys = present.isEmpty() && config.agent().isEmpty()
                 ? config.keys().stream().limit(1).toList()
                 : present;

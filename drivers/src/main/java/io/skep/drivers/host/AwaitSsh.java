@@ -7,9 +7,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * Waits until a restarted host accepts SSH connections. The plan may have no other step that waits for this, because
- * the resources on the host could not be refreshed while it was down. This step ensures that the next plan can reach
- * the host.
+ * Waits until a restarted host accepts SSH connections, so that the next plan can reach it. The resources on a host
+ * that was down could not be refreshed, so the current plan may have no other step that connects to the host.
  */
 public record AwaitSsh(Address address, String name) implements Step {
 

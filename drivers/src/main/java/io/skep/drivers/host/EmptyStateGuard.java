@@ -19,12 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Guards a destroy whose state was never applied. That state may stand in for a lost one, and "no changes" would then suggest that the
- * cluster is gone.
+ * Checks a destroy of a topology that has never been applied according to its state. If the real state was lost, the
+ * destroy would report "no changes" and wrongly suggest that the cluster is gone.
+ *
+ * @param program the command name to use in suggested commands
  */
 public record EmptyStateGuard(OperationContext context, Topology topology, String program) {
 
-    /** Fails if hosts are tagged with this topology's name. Returns warnings about resources whose driver cannot list them. */
+    /**
+     * Fails if any host is tagged with this topology's name. Otherwise returns a warning for each driver that could not
+     * list its hosts, and for each configured resource that exists but is not in the state.
+     */
     public List<Diagnostic> check(Plan plan) throws InterruptedException {
         State empty =
                 OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();

@@ -57,7 +57,8 @@ public final class HostPaths {
     }
 
     /**
-     * Returns the state as this user sees it: with the configured paths, and without the absolute paths that earlier releases stored.
+     * Returns a copy of the state in which each host's local paths are replaced by those in this user's configuration.
+     * Absolute paths that earlier releases stored are converted to portable form.
      *
      * @param configured the host specs of the current configuration
      */

@@ -46,7 +46,10 @@ public final class HostType implements ResourceType {
 
     private static final String SIMULATED = "simulated";
 
-    /** The drivers that are known to resolve their path settings with {@link Site#path}. Others get them as written. */
+    /**
+     * The drivers whose path settings are converted to portable form, because they are known to resolve paths with
+     * {@link Site#path}. Other drivers get their paths as written.
+     */
     private static final Set<String> PORTABLE_SETTINGS = Set.of("generic", "aws");
 
     /**
@@ -160,16 +163,14 @@ public final class HostType implements ResourceType {
                     : new Observed.Absent(driver.remains(site, tag).orElse(""));
         } catch (ForeignHost foreign) {
             return new Observed.Foreign(foreign.why());
-        } catch (DriverUnavailableException missing) {
-            return target.stored().isPresent() ? unreachable(spec, missing) : new Observed.Absent();
+        } catch (DriverUnavailableException e) {
+            return target.stored().isPresent() ? unreachable(spec, e) : new Observed.Absent();
         } catch (RemoteException e) {
             return unreachable(spec, e);
         }
     }
 
-    /**
-     * Returns the jump host of this topology on the route to the endpoint that does not exist, or does not exist yet.
-     */
+    /** Returns the first host of the topology that the endpoint uses as a jump host but that does not exist, if any. */
     private static Optional<String> findMissingJumpHost(ReadContext context, Endpoint endpoint) {
         return endpoint.via().flatMap(jump -> switch (jump) {
             case Jump.OfTopology(String host) ->
@@ -230,7 +231,8 @@ public final class HostType implements ResourceType {
     private static Observed present(Site site, HostSpec spec, Found host, boolean inState, Entries storedOutputs) {
         HostSpec observed =
                 new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
-        // A missing key says nothing about the host, so it is not drift. MissingKeys refuses the plan.
+        // An SSH key that is missing from this machine is not drift of the host. MissingKeyCheck rejects such a plan
+        // instead.
         boolean ready = host.ready()
                 || (host.endpoint().isPresent()
                         && new LocalPaths(site.folder())

@@ -28,11 +28,16 @@ import java.util.stream.Stream;
  * @param hasAgent whether the environment names an SSH agent, which may hold a key that has no file
  */
 public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
-    /** Fails with {@link UserError} unless every host without a key is gone, or is destroyed without a login. */
+    /**
+     * Checks every host in the state. A missing key is tolerated only if the host no longer exists, or if the plan
+     * removes it without logging in.
+     *
+     * @throws UserError if the plan needs a key that is missing
+     */
     public void check(Plan plan, State state) {
         Map<Address, Change> changes = new HashMap<>();
         plan.changes().forEach(change -> changes.put(change.address(), change));
-        Set<Address> cleanedUp = plan.steps().stream()
+        Set<Address> hostsNeedingCleanup = plan.steps().stream()
                 .map(step -> step.step().address())
                 .filter(address -> !address.kind().equals(HostType.KIND))
                 .filter(address -> changes.get(address) instanceof Change.Delete)
@@ -41,29 +46,31 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
         for (ResourceState host : state.resources().values()) {
             if (host.address().kind().equals(HostType.KIND)) {
                 Change change = changes.getOrDefault(host.address(), new Change.NoOp(host.address()));
-                check(host, change, cleanedUp.contains(host.address()));
+                checkHost(host, change, hostsNeedingCleanup.contains(host.address()));
             }
         }
     }
 
-    private void check(ResourceState host, Change change, boolean cleanedUp) {
-        Optional<Path> generated = paths.missingGeneratedKey(host.outputs());
-        if (change instanceof Change.Delete && cleanedUp) {
-            Optional<String> problem = generated
-                    .map(GeneratedKeys::missingKeyMessage)
+    private void checkHost(ResourceState host, Change change, boolean needsCleanup) {
+        Optional<Path> missingGeneratedKey = paths.missingGeneratedKey(host.outputs());
+        if (change instanceof Change.Delete && needsCleanup) {
+            Optional<String> problem = missingGeneratedKey.map(GeneratedKeys::missingKeyMessage)
                     .or(() -> missingOwnKey(host.outputs()).map(key -> "SSH key " + key + " does not exist"));
             if (problem.isPresent()) {
                 throw new UserError("Cannot log in to " + host.address() + ": " + problem.get()
                         + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.");
             }
-        } else if (generated.isPresent() && willRemain(host, change)) {
+        } else if (missingGeneratedKey.isPresent() && willRemain(host, change)) {
             throw new UserError(
-                    "Cannot log in to " + host.address() + ": " + GeneratedKeys.missingKeyMessage(generated.get())
+                    "Cannot log in to " + host.address() + ": " + GeneratedKeys.missingKeyMessage(missingGeneratedKey.get())
                             + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
         }
     }
 
-    /** A driver deletes its key with the last host, so an interrupted destroy can leave a host without one. */
+    /**
+     * Returns whether the existing host stays in use after the plan. A host that is being removed does not: a driver
+     * deletes its key with the last host, so an interrupted destroy can leave such a host without a key.
+     */
     private static boolean willRemain(ResourceState host, Change change) {
         return switch (change) {
             case Change.NoOp _, Change.Update _ -> true;

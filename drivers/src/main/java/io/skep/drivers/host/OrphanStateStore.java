@@ -33,8 +33,8 @@ public record OrphanStateStore(State state) implements StateStore {
     }
 
     /**
-     * Returns a context that uses this store and a separate data directory. The files that drivers keep in the usual
-     * directory, such as SSH keys, belong to the topology, whose own hosts may still need them.
+     * Returns a context that uses this store and a data directory of its own. This keeps drivers from deleting files in
+     * the topology's data directory, such as SSH keys, that the hosts of the current state may still need.
      */
     public OperationContext applyTo(OperationContext context) {
         return context.withStore(this, context.dataDirectory().resolve("lost").resolve(state.lineage()));

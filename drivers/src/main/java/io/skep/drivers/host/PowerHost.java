@@ -16,7 +16,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Locale;
 
-/** Powers a host in the state off or on at the user's request. It never recreates a host that no longer exists. */
+/** Powers a managed host off or on at the user's request. It never recreates a host that no longer exists. */
 public record PowerHost(
         Address address,
         String driver,

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * All hosts tagged with a topology's name, whichever state they belong to. Used to find orphans. Only drivers that are
- * already loaded and can list their hosts are queried.
+ * All hosts tagged with a topology's name, of any lineage. Used to find orphans. Only drivers that are already loaded
+ * and can list their hosts are queried.
  *
  * @param failures by driver name, the reason why a driver could not be queried, or could be queried only in part
  * @param unavailableDrivers the drivers that are unavailable on this machine, such as clouds without credentials

@@ -138,7 +138,10 @@ final class HostImage {
         return source(settings).equals("packages") && !machine.hasProgram("mmdebstrap");
     }
 
-    /** Returns what to build the image from. For root the default is packages, because that needs no registry. */
+    /**
+     * Returns what to build the image from: {@code packages} or {@code image}. When skep runs as root the default is
+     * {@code packages}, because that needs no registry.
+     */
     private String source(LabSettings settings) {
         return settings.from().orElse(machine.isRoot() ? "packages" : "image");
     }

@@ -9,8 +9,8 @@ import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 
 /**
- * Waits for a lab host that has its own kernel to boot. Its disks are created on the first boot, and missing
- * prerequisites only become apparent then. {@code host-image.sh} prints the log lines that this class waits for.
+ * Waits for a lab host that has its own kernel to boot. The host creates its disks on the first boot, so a missing
+ * prerequisite shows up only then, in its log. {@code host-image.sh} prints the log lines that this class waits for.
  */
 record KernelBoot(DockerCli docker, Site site) {
 

@@ -146,8 +146,9 @@ final class LabCommands {
             boolean publishSsh) {}
 
     /**
-     * Returns the storage flags. An engine cannot keep its data on a container's own layers. /opt is a volume too,
-     * because users often move the data there.
+     * Returns the storage flags of a host that shares this machine's kernel. Docker Engine cannot keep its data on a
+     * container's overlay file system, so the data directories are volumes or a tmpfs. /opt is a volume too, because
+     * users often move the data there.
      */
     private static List<String> storageFlags(LabSettings settings) {
         List<String> args = new ArrayList<>();
@@ -160,8 +161,8 @@ final class LabCommands {
     }
 
     /**
-     * Returns the flags for a host with its own kernel. Its disks are files in a volume. It gets this machine's name
-     * servers, because those are the ones that it can query.
+     * Returns the storage flags of a host with its own kernel, whose disks are files in a volume. Also mounts this
+     * machine's resolv.conf, because the host can reach only those name servers.
      */
     private static List<String> diskFlags(LabSettings settings) {
         List<String> args = new ArrayList<>(List.of(
@@ -178,8 +179,8 @@ final class LabCommands {
 
     private static List<String> resourceFlags(LabSettings settings) {
         List<String> args = new ArrayList<>();
-        // A host's own kernel takes its memory from the container, on top of what the container itself needs, so the
-        // container gets no limit.
+        // A host with its own kernel gets no container memory limit, because the container needs memory beyond what
+        // that kernel is given.
         settings.memory()
                 .filter(_ -> settings.kernel() == LabKernel.SHARED)
                 .ifPresent(bytes -> args.addAll(List.of("--memory", Long.toString(bytes))));

@@ -82,8 +82,8 @@ public final class LabDriver implements Driver, PowerControl {
     }
 
     /**
-     * Reports the network, which is left over if a run was killed before the first container or all containers were
-     * removed by hand.
+     * Reports the topology's network if no host uses it. That happens if a run was killed before it created the first
+     * container, or if all containers were removed outside skep.
      */
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -109,7 +109,10 @@ public final class LabDriver implements Driver, PowerControl {
         return hosts;
     }
 
-    /** Only root can install anything. For other users, {@link #create} fails with the command to run. */
+    /**
+     * Returns the required setup if skep runs as root. Other users cannot install anything, so for them {@link #create}
+     * fails with the command to run.
+     */
     @Override
     public List<LocalSetup> localSetup(Entries settings) throws InterruptedException {
         if (!machine.isRoot()) {
@@ -127,7 +130,8 @@ public final class LabDriver implements Driver, PowerControl {
                             ? LabSetup.START_ENGINE
                             : LabSetup.INSTALL_ENGINE);
         } catch (RemoteException unreachable) {
-            // Installing nothing here would help. Create reports the failure for each host.
+            // The engine is installed but failing, so no setup step would help. create() reports the failure for each
+            // host.
             return List.of();
         }
         if (!hasImage && images.isBuilderMissing(lab)) {

@@ -31,8 +31,8 @@ public interface Plugin extends AutoCloseable {
     void create(Consumer<String> configListener) throws RemoteException;
 
     /**
-     * Creates the machine, and removes it immediately if creation fails. At that moment the plugin knows best what the
-     * failure left behind.
+     * Creates the machine, and removes it immediately if creation fails. The same plugin process does the removal,
+     * because it has the most complete record of what it created.
      *
      * @param onRemoved runs once the incomplete machine has been removed
      */

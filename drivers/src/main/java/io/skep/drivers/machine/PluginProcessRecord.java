@@ -34,8 +34,9 @@ record PluginProcessRecord(long pid, String started, String address) {
     }
 
     /**
-     * Waits for the process to exit, which it does soon after heartbeats stop, and kills it if it does not. Returns the
-     * last config that it reported, because the cloud may only now be answering its request.
+     * Waits for the process to exit, which it does soon after heartbeats stop, and kills it if it does not. Polls its
+     * config meanwhile and returns the last one, because a pending cloud request may still add details such as the
+     * machine's ID.
      */
     Optional<String> terminate() throws InterruptedException {
         Optional<ProcessHandle> process =

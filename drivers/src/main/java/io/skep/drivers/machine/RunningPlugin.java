@@ -183,7 +183,7 @@ final class RunningPlugin implements Plugin {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot delete the output files of the plugin " + name, e);
         } catch (InterruptedException e) {
-            // The plugin exits by itself soon. Until then, it can tell the next run what it created.
+            // The plugin exits by itself soon. Until then, the next run can query it for what it created.
             Thread.currentThread().interrupt();
         }
     }

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  */
 public final class PriceFile {
 
-    /** The convention of cloud providers: 365 days divided by twelve. */
+    /** The number of hours that cloud providers bill per month: 365 days of 24 hours, divided by twelve. */
     private static final BigDecimal HOURS_IN_A_MONTH = BigDecimal.valueOf(730);
 
     private static final String PRICE = "price";

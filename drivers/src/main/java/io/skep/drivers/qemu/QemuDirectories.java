@@ -13,7 +13,7 @@ import java.util.Optional;
 record QemuDirectories(Path home) {
 
     /** Returns the path of a host's directory, which is named {@code <topology>-<host>}. */
-    Path of(HostTag tag) {
+    Path pathOf(HostTag tag) {
         return home.resolve(sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name()));
     }
 
@@ -23,7 +23,7 @@ record QemuDirectories(Path home) {
 
     /** Returns a host's directory if it exists. Throws {@link ForeignHost} if it belongs to something else. */
     Optional<QemuDirectory> find(HostTag tag) {
-        Path path = of(tag);
+        Path path = pathOf(tag);
         if (!Files.exists(path) || MachineDirectory.isEmpty(path)) {
             return Optional.empty();
         }
@@ -45,7 +45,7 @@ record QemuDirectories(Path home) {
         return MachineDirectory.listAll(home).stream().map(QemuDirectory::new).toList();
     }
 
-    List<QemuDirectory> of(Ownership owner) {
+    List<QemuDirectory> ownedBy(Ownership owner) {
         return all().stream()
                 .filter(directory -> directory.tag().orElseThrow().owner().equals(owner))
                 .toList();

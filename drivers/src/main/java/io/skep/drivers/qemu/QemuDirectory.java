@@ -22,7 +22,10 @@ record QemuDirectory(MachineDirectory machineDirectory) {
     static final String SSH_PORT = "ssh_port";
     static final String SETTINGS = "settings";
 
-    /** Written last. A machine without it is incomplete and is recreated. */
+    /**
+     * The metadata key that marks a machine as fully created. It is written last, and a machine without it is
+     * recreated.
+     */
     static final String COMPLETE = "whole";
 
     /** Saves one more metadata entry and returns the updated directory. */

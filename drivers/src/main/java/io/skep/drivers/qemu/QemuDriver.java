@@ -162,7 +162,7 @@ public final class QemuDriver implements Driver, PowerControl {
                     .filter(directory -> directory.tag().equals(Optional.of(tag)))
                     .findFirst();
             if (existing.isPresent()) {
-                if (directories.of(tag.owner()).size() == 1) {
+                if (directories.ownedBy(tag.owner()).size() == 1) {
                     loginKey(site).remove();
                 }
                 new QemuMachine(qemu, directories, site).remove(existing.get());

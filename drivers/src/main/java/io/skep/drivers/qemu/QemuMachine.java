@@ -39,12 +39,12 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
      */
     void create(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
         VmSettings machine = settings.machine();
-        Set<String> usedAddresses = directories.of(tag.owner()).stream()
+        Set<String> usedAddresses = directories.ownedBy(tag.owner()).stream()
                 .map(QemuDirectory::privateAddress)
                 .collect(Collectors.toSet());
         String address = machine.address().orElseGet(() -> VmAddresses.firstFree(machine.subnet(), usedAddresses));
         Entries metadata = Entries.NONE.with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address));
-        QemuDirectory directory = new QemuDirectory(MachineDirectory.create(directories.of(tag), tag, metadata));
+        QemuDirectory directory = new QemuDirectory(MachineDirectory.create(directories.pathOf(tag), tag, metadata));
         try {
             boolean isQcow2 = Qcow2.isQcow2(image);
             qemu.runChecked(QemuCommands.createDisk(image, isQcow2, directory.disk(), machine.disk()));

@@ -101,7 +101,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Found> existing = find(site, tag);
-        // A machine created by an earlier release stays keyless, because its team has never had to share a key.
+        // A machine that an earlier release created without an SSH key stays that way, so that its users do not have to
+        // start sharing one.
         boolean keyless = existing.isPresent()
                 && SimulatedMachines.requireOpen(site.ownFolder()).needsNoKey(tag);
         String faults = encodeFaults(Values.entriesOf(site.settings(), "faults"));

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The machines of one simulation. They outlive the run that acts on them, as a cloud outlives a process. The driver
- * finds them by the topology's data directory, for which a simulation must be open. Thread-safe.
+ * The machines of one simulation. Like machines in a real cloud, they persist between runs. A simulation is registered
+ * for a topology's data directory with {@link #open}, and the driver looks it up by that directory. Thread-safe.
  */
 public final class SimulatedMachines {
 

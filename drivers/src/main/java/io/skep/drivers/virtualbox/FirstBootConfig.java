@@ -20,7 +20,8 @@ record FirstBootConfig(Site site) {
 
     /**
      * Writes the seed of a machine, which must not be running. A new seed makes the machine configure itself again
-     * while keeping the data on its disk. Returns the resulting SSH access, for {@link VirtualMachine#ACCESS}.
+     * while keeping the data on its disk. Returns the machine's public keys as JSON, which the caller stores under
+     * {@link VirtualMachine#ACCESS}.
      */
     String prepare(VirtualMachine machine, HostTag tag, VirtualBoxSettings settings, String address) {
         String loginKey = new LoginKey(site, "virtualbox").ensure();
@@ -32,7 +33,7 @@ record FirstBootConfig(Site site) {
                 NoCloudSeed.userData(cloudInit, mounts(settings)),
                 settings.machine().lan(address));
         AtomicFile.write(machine.seed(), seed.image());
-        return VirtualMachine.access(hostKey.publicLine(), loginKey);
+        return VirtualMachine.accessJson(hostKey.publicLine(), loginKey);
     }
 
     /** Returns the name of the VirtualBox shared folder for a mount point in the host. */

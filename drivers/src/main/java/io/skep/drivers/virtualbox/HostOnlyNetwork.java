@@ -82,7 +82,7 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
     private static List<Cidr> localSubnets() {
         try {
             return NetworkInterface.networkInterfaces()
-                    .flatMap(each -> each.getInterfaceAddresses().stream())
+                    .flatMap(networkInterface -> networkInterface.getInterfaceAddresses().stream())
                     .filter(each -> each.getAddress() instanceof Inet4Address)
                     .map(each -> Cidr.containing(each.getAddress(), each.getNetworkPrefixLength()))
                     .toList();

@@ -13,8 +13,8 @@ import java.nio.file.StandardCopyOption;
 
 /**
  * Provides the base disks that host disks are cloned from. There is one per image, created once and shared by all of a
- * user's topologies. VirtualBox deletes a base disk together with the last machine that has snapshots of a clone of it;
- * the disk is then recreated.
+ * user's topologies. VirtualBox may delete a base disk when the last machine that uses it is removed and that machine
+ * has snapshots. The disk is then recreated on next use.
  */
 record TemplateDisk(VBoxManage vboxManage, Path cache) {
 

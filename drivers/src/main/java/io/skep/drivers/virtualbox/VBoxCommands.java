@@ -157,8 +157,8 @@ final class VBoxCommands {
     }
 
     /**
-     * Resizes a disk. The size is passed in bytes, because VBoxManage rejects a size in megabytes that grows the disk a
-     * thousandfold as a likely mistake.
+     * Resizes a disk. The size is passed in bytes, because VBoxManage refuses a size in megabytes if it would grow the
+     * disk a thousandfold, assuming a mistake.
      */
     static VBoxCommand enlargeDisk(Path disk, long megabytes) {
         return VBoxCommand.of("modifymedium", "disk", disk.toString(), "--resizebyte", Long.toString(megabytes << 20));

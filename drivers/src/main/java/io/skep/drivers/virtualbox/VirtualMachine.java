@@ -73,7 +73,7 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     }
 
     /** Returns the JSON to set on a complete machine: its public host key and the authorized public key. */
-    static String access(String hostKey, String login) {
+    static String accessJson(String hostKey, String login) {
         return JsonEncoder.encode(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
     }
 

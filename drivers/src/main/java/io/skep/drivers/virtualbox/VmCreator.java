@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Creates one VirtualBox machine without starting it. Its access marker is written last, so a partly created machine
- * does not have it.
+ * Creates one VirtualBox machine without starting it. {@link VirtualMachine#ACCESS} is written last, so its absence
+ * identifies a partly created machine.
  */
 record VmCreator(VBoxManage vbox, VirtualMachines machines, Site site) {
 

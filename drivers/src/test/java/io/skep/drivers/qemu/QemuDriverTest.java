@@ -58,7 +58,7 @@ class QemuDriverTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        Path path = new QemuDirectories(folder.resolve("machines")).of(tag);
+        Path path = new QemuDirectories(folder.resolve("machines")).pathOf(tag);
         Files.createDirectory(path);
         Files.writeString(path.resolve("disk.qcow2"), "mine");
         return foreignNow(tag);
@@ -67,7 +67,7 @@ class QemuDriverTest extends PoweredContract {
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
         return Files.readString(
-                new QemuDirectories(folder.resolve("machines")).of(tag).resolve("disk.qcow2"));
+                new QemuDirectories(folder.resolve("machines")).pathOf(tag).resolve("disk.qcow2"));
     }
 
     private Found create(String name, Map<String, Value> overrides) throws Exception {

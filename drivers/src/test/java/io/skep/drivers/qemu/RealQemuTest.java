@@ -93,7 +93,7 @@ class RealQemuTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        Path path = new QemuDirectories(folder.resolve("machines")).of(tag);
+        Path path = new QemuDirectories(folder.resolve("machines")).pathOf(tag);
         Files.createDirectory(path);
         Files.writeString(path.resolve("disk.qcow2"), "mine");
         return foreignNow(tag);
@@ -102,6 +102,6 @@ class RealQemuTest extends DriverContract {
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
         return Files.readString(
-                new QemuDirectories(folder.resolve("machines")).of(tag).resolve("disk.qcow2"));
+                new QemuDirectories(folder.resolve("machines")).pathOf(tag).resolve("disk.qcow2"));
     }
 }

@@ -25,7 +25,10 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     private static final Pattern SECTION = Pattern.compile("\\[([^]]+)].*");
     private static final Pattern ENTRY = Pattern.compile("(\\w+)\\s*[=:]\\s*(.*?)(\\s+;.*)?");
 
-    /** Finds the file as Ansible does. Adds a note for each file in a {@code nearby} directory that is not used. */
+    /**
+     * Finds {@code ansible.cfg} where Ansible looks for it. If a directory in {@code nearbyDirectories} has another
+     * one, adds a note to the inventory that it is not read.
+     */
     static Optional<AnsibleConfig> find(
             InventoryFiles files, List<Path> nearby, Map<String, String> environment, Inventory inventory) {
         Stream<Path> fromEnvironment = Optional.ofNullable(environment.get("ANSIBLE_CONFIG")).stream()

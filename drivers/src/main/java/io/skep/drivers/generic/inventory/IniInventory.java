@@ -50,7 +50,7 @@ record IniInventory(String name, String text) {
                 case "vars" -> parseVariable(inventory, group, line, location);
                 case "children" -> inventory.addChild(group, withoutComment(line));
                 default ->
-                    throw new UserError(location + ": unknown section type in [" + group + ":" + sectionType + "].");
+                    throw new UserError(location + ": unknown section type in [" + group + ":" + sectionType + "]. Expected vars or children.");
             }
         }
     }

@@ -8,7 +8,10 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /** Reads an inventory in Ansible's YAML format. */
 final class YamlInventory {
 
-    /** Aliases can repeat a definition any number of times, so each is read once. Nodes compare by identity. */
+    /**
+     * Identifies a group definition that has been read. YAML aliases can repeat a definition any number of times, so
+     * each is read only once. Nodes compare by identity.
+     */
     private record Definition(String readGroup, Node node) {}
 
     private final Inventory inventory;

@@ -33,7 +33,7 @@ final class ProxyCommand {
             } else if (arg.equals("-l")) {
                 user = Optional.of(TokenExpansion.expandTokens(nextArg(args, line), tokens, line.location()));
             } else if (arg.equals("-p")) {
-                port = Optional.of(SshHostConfig.port(nextArg(args, line), line.location()));
+                port = Optional.of(SshHostConfig.parsePort(nextArg(args, line), line.location()));
             } else if (!arg.startsWith("-") && jump.isEmpty()) {
                 jump = Optional.of(SshDestination.parse(
                         TokenExpansion.expandTokens(arg, tokens, line.location()), line.location()));

@@ -37,6 +37,6 @@ public record SshDestination(String host, Optional<String> user, Optional<Intege
         return new SshDestination(
                 matcher.group(2) == null ? matcher.group(3) : matcher.group(2),
                 Optional.ofNullable(matcher.group(1)),
-                Optional.ofNullable(matcher.group(4)).map(port -> SshHostConfig.port(port, location)));
+                Optional.ofNullable(matcher.group(4)).map(port -> SshHostConfig.parsePort(port, location)));
     }
 }

@@ -74,7 +74,7 @@ public final class SshHostConfig {
     /** Returns the port, which defaults to 22. */
     public int port() {
         return firstLine("port")
-                .map(line -> port(line.firstArg(), line.location()))
+                .map(line -> parsePort(line.firstArg(), line.location()))
                 .orElse(DEFAULT_PORT);
     }
 
@@ -125,7 +125,7 @@ public final class SshHostConfig {
     /** Returns the jump hosts in order, or an empty list for a direct connection. */
     public List<SshDestination> jumps() {
         Optional<SshConfigLine> line =
-                firstLine("proxy").filter(each -> !each.args().equals(List.of("none")));
+                firstLine("proxy").filter(proxy -> !proxy.args().equals(List.of("none")));
         if (line.isEmpty()) {
             return List.of();
         } else if (line.get().keyword().equals("proxycommand")) {
@@ -218,7 +218,7 @@ public final class SshHostConfig {
         return tokens;
     }
 
-    static int port(String text, String location) {
+    static int parsePort(String text, String location) {
         boolean isNumeric = text.matches("\\d{1,5}");
         int port = isNumeric ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65535) {

@@ -108,7 +108,7 @@ final class GobTypes {
     }
 
     /** Returns the wire definition of a struct type. */
-    static Entries struct(String name, int id, List<Map.Entry<String, Integer>> fields) {
+    static Entries structDefinition(String name, int id, List<Map.Entry<String, Integer>> fields) {
         List<Value> fieldDefinitions = fields.stream()
                 .map(field -> (Value)
                         Entries.of(Map.of("Name", Values.text(field.getKey()), "Id", Values.number(field.getValue()))))

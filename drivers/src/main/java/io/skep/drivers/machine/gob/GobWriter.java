@@ -44,7 +44,7 @@ public final class GobWriter {
 
     /** Defines a struct type with the given field names and types, and returns its ID. */
     public int defineStruct(String name, List<Map.Entry<String, Integer>> fields) throws IOException {
-        return define(GobTypes.struct(name, nextTypeId, fields));
+        return define(GobTypes.structDefinition(name, nextTypeId, fields));
     }
 
     /** Defines a slice type and returns its ID. */
