@@ -57,7 +57,10 @@ public final class Backends {
         return store;
     }
 
-    /** Returns the backend's list of workspaces, or nothing for the local backend, where they are directories. */
+    /**
+     * Returns the remote backend's workspace registry. Returns empty for the local backend, whose workspaces are
+     * directories.
+     */
     public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, BackendConfig baseConfig) {
         return settings.backend()
                 .map(_ -> new WorkspaceRegistry(
@@ -71,7 +74,10 @@ public final class Backends {
                 .isEmpty();
     }
 
-    /** Returns whether only the name of the topology's directory selects the state in its backend. */
+    /**
+     * Returns whether the state's key in its backend defaults to the name of the topology's directory, because neither
+     * a topology name nor a {@code key} is set.
+     */
     public static boolean isKeyedByDirectory(StateSettings settings) {
         return !settings.name().declared()
                 && settings.backend()
@@ -81,9 +87,9 @@ public final class Backends {
     }
 
     /**
-     * Rejects a state that is keyed by the directory name unless it was already applied, in which case it warns.
-     * Earlier releases used that key, so each checkout got a state, and a cluster, of its own. A state that only a plan
-     * created (serial 0) does not count as applied.
+     * Guards a state whose key is the directory name. Earlier releases allowed that, so clones in differently named
+     * directories each created their own state and cluster. If the state has already been applied, this only adds a
+     * warning; otherwise it throws. A state that only a plan created (serial 0) does not count as applied.
      */
     private static void acceptOnlyExistingState(RemoteStateStore store, StateSettings settings) {
         if (store.generations().latestSerial().orElse(0L) == 0) {
@@ -141,7 +147,7 @@ public final class Backends {
         }
     }
 
-    /** Returns the part of a backend's configuration that does not come from the topology, for {@link #createStore}. */
+    /** Returns a context with the environment but no backend attributes, for {@link #createStore}. */
     public static BackendConfig baseConfig(Map<String, String> environment, Path home, Pace pace) {
         return new BackendConfig(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, pace);
     }

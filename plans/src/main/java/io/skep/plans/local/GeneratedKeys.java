@@ -8,8 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Connects the code that generates keys in {@code .skep} with the backend that stores them. Drivers, including third-party ones, know only the
- * directory, so the running apply registers under it.
+ * Manages the SSH and TLS keys that skep generates under {@code .skep}.
+ *
+ * <p>A driver that has generated a key calls {@link #upload} to save it in the state backend. Drivers, including
+ * third-party ones, know only the data directory, so the running apply registers its uploader here under that
+ * directory.
  */
 public final class GeneratedKeys {
     /** The subdirectory for SSH keys. */
@@ -33,7 +36,10 @@ public final class GeneratedKeys {
         UPLOADERS.remove(dataDirectory, uploader);
     }
 
-    /** Returns when the directory's keys are durable in the backend. Does nothing if the state is not encrypted. */
+    /**
+     * Uploads the directory's keys to the backend and waits until they are durable. Uploads nothing if the state is not
+     * encrypted.
+     */
     public static void upload(Path dataDirectory) {
         Runnable uploader = UPLOADERS.get(dataDirectory);
         if (uploader != null) {

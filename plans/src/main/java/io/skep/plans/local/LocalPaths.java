@@ -44,13 +44,16 @@ public record LocalPaths(Path directory) {
         return resolved.toAbsolutePath().normalize();
     }
 
-    /** Returns the portable form of an absolute path. A path outside both directories, or a relative one, is returned unchanged. */
+    /**
+     * Returns the portable form of an absolute path. A relative path, or one outside both the topology's directory and
+     * the home directory, is returned unchanged.
+     */
     public String toPortable(String path) {
         Path file = Path.of(path).normalize();
         Path home = home().normalize();
         boolean inHome = home.getNameCount() > 0 && file.startsWith(home);
-        // If one directory contains the other, the inner one is the anchor. Only .skep belongs to a topology that is in
-        // HOME itself.
+        // If a file is under both directories, make it relative to the inner one. If the topology's directory is the
+        // home directory itself, only files under .skep are relative to the topology.
         boolean homeIsInner = inHome && home.startsWith(directory);
         if (file.startsWith(directory.resolve(".skep")) || (file.startsWith(directory) && !homeIsInner)) {
             String relative = directory.relativize(file).toString();

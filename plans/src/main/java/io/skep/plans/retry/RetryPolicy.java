@@ -6,15 +6,15 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * How often an operation is attempted, and how long to wait between attempts. The first attempt is always made.
+ * Defines how often an operation is attempted, and how long to wait between attempts. The first attempt is always made.
  *
- * @param timeout the time after which a failed attempt is the last; a running attempt is never cancelled
+ * @param timeout the time after which no further attempt is scheduled; a running attempt is never canceled
  * @param delay the wait after the first attempt
  * @param multiplier the factor by which the delay grows after each attempt
  */
 public record RetryPolicy(int maxAttempts, Optional<Duration> timeout, Duration delay, int multiplier) {
 
-    /** One attempt. */
+    /** An operation that is called once for each attempt. */
     public interface Probe<T, E extends Exception> {
         T run() throws E, InterruptedException;
     }

@@ -10,8 +10,9 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Starts a detached command or attaches to it, streams its output, and fetches its exit status. All durable state is on
- * the host, so another process can resume.
+ * Runs a detached command, which keeps running on the host if the connection is lost. Starts the command or attaches to
+ * it, streams its output, and fetches its exit status. Its progress is stored only on the host, so another skep process
+ * can resume waiting for it.
  */
 final class DetachedRun {
 

@@ -48,7 +48,7 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
     }
 
     /**
-     * Runs the command and streams its standard error to {@code err}. The result's {@code err} then holds only the
+     * Runs the command and streams its standard error to {@code err}. The result's {@code stderr} then holds only the
      * notice of a terminating signal.
      */
     Result run(SessionSlot slot, OutputStream err) throws LinkLostException, RemoteException, InterruptedException {

@@ -19,9 +19,9 @@ import java.util.Optional;
  * with the C locale and the standard search path. Users other than root go through {@code sudo}, which receives its
  * password, if there is one, ahead of the command's own input.
  *
- * <p>sshd passes the line to the login shell, which may be fish or tcsh. Shells agree on single-quoted arguments only
- * if these contain no quote, backslash pair, exclamation mark or line break, so the script is sent escaped and {@code
- * printf} restores it.
+ * <p>sshd passes the line to the login shell, which may be fish or tcsh. These shells interpret a single-quoted
+ * argument the same way only if it contains no quote, backslash pair, exclamation mark or line break, so the script is
+ * sent escaped and {@code printf} restores it.
  */
 final class RootShell {
 
@@ -71,7 +71,7 @@ final class RootShell {
 
     /** Returns the command line that runs the script as root. */
     String commandLine(String script) {
-        // With exec, no exit handler of the login shell prints after the command.
+        // Use exec so that the login shell's exit handlers cannot print anything after the command.
         List<String> args = new ArrayList<>(List.of("exec"));
         if (!user.equals("root")) {
             args.addAll(usesSudoPassword() ? SUDO_WITH_PASSWORD : SUDO_WITHOUT_PASSWORD);

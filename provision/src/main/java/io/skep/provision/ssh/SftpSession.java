@@ -8,7 +8,10 @@ import net.schmizz.sshj.connection.channel.direct.Session.Subsystem;
 import net.schmizz.sshj.sftp.SFTPClient;
 import net.schmizz.sshj.sftp.SFTPEngine;
 
-/** An SFTP session that skips what the login shell prints: sshd starts sftp-server through that shell. */
+/**
+ * An SFTP session that ignores any text that the login shell prints at startup. Such text would corrupt the protocol,
+ * because sshd starts sftp-server through that shell.
+ */
 final class SftpSession extends SFTPEngine {
 
     private SftpSession(SSHClient client) throws IOException {
@@ -20,7 +23,8 @@ final class SftpSession extends SFTPEngine {
     }
 
     /**
-     * Wraps the subsystem to filter its input. SSHJ gets its input stream from here, once, and offers no other hook.
+     * Returns the subsystem wrapped in a proxy that filters its input. SSHJ calls this once to get the input stream,
+     * and offers no other way to replace it.
      */
     @Override
     public Subsystem getSubsystem() {
@@ -32,7 +36,10 @@ final class SftpSession extends SFTPEngine {
                         : method.invoke(sub, arguments));
     }
 
-    /** Skips to the first zero byte. Text contains none, and the length field of the first packet starts with one. */
+    /**
+     * Discards input before the first zero byte. The shell's text contains no zero bytes, whereas the first SFTP packet
+     * starts with one, as part of its length field.
+     */
     static final class TextSkippingInput extends ChannelInput {
         private boolean started;
 

@@ -93,7 +93,7 @@ public final class HttpBackend implements RemoteBackend {
         });
     }
 
-    /** Not every server implements DELETE, so the document is emptied first. */
+    /** Empties the document and then deletes it. Emptying it first covers servers that do not implement DELETE. */
     @Override
     public void clear() throws IOException {
         update(_ -> new TreeMap<>());

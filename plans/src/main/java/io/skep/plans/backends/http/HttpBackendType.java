@@ -40,8 +40,9 @@ public final class HttpBackendType implements BackendType {
     }
 
     /**
-     * Returns the workspace's variant of an address. An address below the state document, as lock addresses often are,
-     * moves below the workspace's document.
+     * Returns an address adjusted for the workspace, by appending the workspace's name to its path. If the address is
+     * under the state document's path, as lock addresses often are, the name is appended to the document's part
+     * instead: {@code /shop/lock} becomes {@code /shop-staging/lock}.
      */
     private static URI forWorkspace(URI address, URI document, BackendConfig config) {
         String path = address.getRawPath();

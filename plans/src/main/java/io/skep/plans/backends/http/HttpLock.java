@@ -22,7 +22,9 @@ final class HttpLock {
     private final Map<String, String> headers;
     private final HttpTransport transport;
 
-    /** The lock that this object requested and has not seen released. The server may still hold it. */
+    /**
+     * The lock that this object requested and whose release the server has not confirmed. The server may still hold it.
+     */
     private Optional<ServerLock> outstanding = Optional.empty();
 
     HttpLock(HttpSettings settings, Map<String, String> headers, HttpTransport transport) {
@@ -67,7 +69,10 @@ final class HttpLock {
         }
     }
 
-    /** Returns who holds the lock. The protocol has no query, so this takes and releases the lock if it is free. */
+    /**
+     * Returns the lock that another process holds, if any. The protocol has no request for this, so the method tries to
+     * acquire the lock and releases it at once if that succeeds.
+     */
     Optional<ServerLock> holder() throws IOException {
         Optional<ServerLock> holder = acquire();
         if (holder.isEmpty()) {

@@ -31,7 +31,7 @@ final class LockInfo {
                 Optional.of(ProcessIdentity.current()));
     }
 
-    /** Returns the body of a lock or unlock request. As in Terraform, an unlock without a known ID has none. */
+    /** Returns the body of a lock or unlock request. As in Terraform, the body is empty if the lock's ID is unknown. */
     static byte[] toBytes(ServerLock lock) {
         if (lock.id().equals(UNKNOWN)) {
             return new byte[0];

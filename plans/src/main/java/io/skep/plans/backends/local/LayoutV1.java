@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads and retires a local state in format 1: {@code state.json}, {@code journal.jsonl}, and a backup of each,
- * directly in the data directory.
+ * Reads a local state in the legacy format 1, and archives its files once the state has been upgraded. Format 1
+ * consists of {@code state.json}, {@code journal.jsonl} and a backup of each, directly in the data directory.
  */
 final class LayoutV1 {
     /**

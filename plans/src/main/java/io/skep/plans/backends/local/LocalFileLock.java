@@ -15,7 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * because closing it anywhere in this process would silently release the lock.
  */
 final class LocalFileLock implements ProcessLock {
-    /** The files that this process has locked. The operating system does not exclude a process from its own locks. */
+    /**
+     * The files that this process has locked. Operating system locks exclude only other processes, so this set excludes
+     * other threads.
+     */
     private static final Set<Path> LOCKED_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
 
     private final Path file;

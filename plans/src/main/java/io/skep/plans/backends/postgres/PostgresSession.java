@@ -33,8 +33,8 @@ final class PostgresSession {
     }
 
     /**
-     * Runs the work and returns its result, creating the schema and the table if they are missing. A failure closes the
-     * connection.
+     * Runs the action and returns its result, creating the schema and the table if they are missing. A failure closes
+     * the connection.
      */
     <T> T execute(Work<T> work) throws IOException {
         lock.lock();

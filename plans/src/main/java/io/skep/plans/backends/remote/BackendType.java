@@ -47,7 +47,7 @@ public interface BackendType {
             environment = Map.copyOf(environment);
         }
 
-        /** Returns a configuration for the given block, topology and workspace in the same environment. */
+        /** Returns a context for the given block, topology and workspace in the same environment. */
         public BackendConfig withBlock(Map<String, String> block, String topologyName, String workspaceName) {
             return new BackendConfig(block, topologyName, workspaceName, environment, home, pace);
         }

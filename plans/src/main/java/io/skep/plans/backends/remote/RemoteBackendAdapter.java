@@ -63,7 +63,10 @@ public final class RemoteBackendAdapter implements Backend {
                         entryName.equals(name) || entryName.startsWith(name.endsWith("/") ? name : name + "/"));
     }
 
-    /** Prefers a whole entry to its parts, because the whole entry was written to replace them. */
+    /**
+     * Reads the entry with this name, or else concatenates its parts. If both exist, the single entry wins, because
+     * {@link #rewrite} wrote it to replace the parts.
+     */
     @Override
     public Optional<byte[]> read(String name) {
         return withRetries(() -> {
@@ -262,7 +265,7 @@ public final class RemoteBackendAdapter implements Backend {
                 }
             }
         } catch (InterruptedException e) {
-            throw new IllegalStateException("no other code has a reference to this thread", e);
+            throw new IllegalStateException("the thread for backend requests was interrupted unexpectedly", e);
         }
     }
 

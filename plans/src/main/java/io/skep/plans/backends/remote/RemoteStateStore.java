@@ -51,14 +51,17 @@ public final class RemoteStateStore extends BackendStateStore {
         return Optional.empty();
     }
 
-    /** Also registers the workspace, which an earlier release or {@code SKEP_WORKSPACE} may have created. */
+    /**
+     * Registers the workspace in the backend, then acquires the lock. A workspace may be unregistered if an earlier
+     * release created it or it was selected with {@code SKEP_WORKSPACE}.
+     */
     @Override
     public StateLock lock(String operation, Duration timeout) throws InterruptedException {
         if (!workspace.equals(StateSettings.DEFAULT_WORKSPACE)) {
             try {
                 registry.get().add(workspace);
             } catch (UserError | StateLockedException e) {
-                // A pipeline's credentials may be limited to the state of its own workspace.
+                // Only warn: a CI pipeline's credentials may be limited to the state of its own workspace.
                 warn("The workspace \"" + workspace
                         + "\" cannot be registered in the backend, so other checkouts may not list it. "
                         + e.getMessage());

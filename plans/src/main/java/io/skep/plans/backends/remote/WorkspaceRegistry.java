@@ -6,9 +6,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the workspaces of a remote backend, with one entry each next to the state of the default workspace. Listing
- * keys would not work, because an HTTP server has no listing and a key such as {@code shop-eu} may belong to another
- * topology.
+ * Tracks the workspaces of a remote backend. Each workspace is an empty entry stored next to the state of the default
+ * workspace. The workspaces cannot be derived from the backend's keys, because an HTTP server cannot list them, and a
+ * key such as {@code shop-eu} may belong to another topology.
  */
 public final class WorkspaceRegistry {
 

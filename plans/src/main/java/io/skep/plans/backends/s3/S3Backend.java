@@ -129,7 +129,10 @@ public final class S3Backend implements RemoteBackend {
         }
     }
 
-    /** Leaves objects in subdirectories, because another state's key may be nested under this one's. */
+    /**
+     * Removes this state's objects. Objects under a deeper prefix are kept, because they may belong to another state
+     * whose key is nested under this one's.
+     */
     @Override
     public void clear() throws IOException {
         remove(list("").stream().filter(name -> name.matches("[^/]+(/\\d{9})?")).toList());
@@ -137,8 +140,8 @@ public final class S3Backend implements RemoteBackend {
     }
 
     /**
-     * Creates an object unless it exists. S3 responds with 409 to one of two concurrent creations, which leaves the
-     * winner unknown.
+     * Creates an object unless it exists. S3 may respond with 409 when two requests create the same object at once.
+     * That does not show which one succeeded, so it is thrown as a retryable failure.
      */
     private boolean putIfAbsent(String name, byte[] content) throws IOException {
         HttpResponse<byte[]> response =

@@ -67,13 +67,13 @@ public final class EncryptedLines {
                 lines.writeBytes(UNREADABLE.getBytes(StandardCharsets.UTF_8));
                 break;
             }
-            String line = decrypt(envelope, ++number, text.substring(start, end), name, strict);
+            String line = decryptLine(envelope, ++number, text.substring(start, end), name, strict);
             lines.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
         }
         return lines.toByteArray();
     }
 
-    private static String decrypt(EncryptionEnvelope envelope, long number, String line, String name, boolean strict) {
+    private static String decryptLine(EncryptionEnvelope envelope, long number, String line, String name, boolean strict) {
         try {
             return envelope.decrypt(number, line, name);
         } catch (UserError e) {

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A key source that derives keys from a passphrase. A derivation takes half a second, so files that this process writes
- * reuse the salt of a file that it has read. Each file still has its own data key.
+ * A key source that derives keys from a passphrase. A derivation takes half a second, so new files reuse the salt, and
+ * thus the derived key, of the last file that this process read. Each file still has its own data key.
  */
 public final class Passphrase implements KeySource {
     private static final String KIND = "passphrase";
@@ -72,7 +72,7 @@ public final class Passphrase implements KeySource {
         return derivedKeys.computeIfAbsent(parameters.toString(), _ -> parameters.deriveKey(passphrase));
     }
 
-    /** Reveals nothing about the passphrase. */
+    /** Returns a fixed description that reveals nothing about the passphrase. */
     @Override
     public String toString() {
         return "a passphrase";

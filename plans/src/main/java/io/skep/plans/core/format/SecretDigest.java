@@ -31,7 +31,10 @@ public final class SecretDigest {
         this.salt = ("skep secret " + lineage).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the hex digest of a value. For a secret that was read from a file, this is the stored digest. */
+    /**
+     * Returns the hex digest of a value. For a masked secret, whose content is unavailable, returns the digest that it
+     * carries.
+     */
     public String of(Value value) {
         return value instanceof Masked masked
                 ? masked.digest()

@@ -6,9 +6,15 @@ import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.state.JournalEntry;
 import java.util.Map;
 
-/** The names that identify a type in plan files and journals. They are constants of the file format and never follow a Java name. */
+/**
+ * The names that identify types in plan files and journals. They are part of the file format and must not change when a
+ * Java type is renamed.
+ */
 public final class StoredTypeNames {
-    /** Every change, every journal entry and the planner's own steps. Each resource type names its other steps. */
+    /**
+     * The names of all changes, all journal entries and the planner's own steps. Other steps are named by their
+     * resource types.
+     */
     public static final Map<String, Class<?>> BUILT_IN = Map.ofEntries(
             Map.entry("no-op", Change.NoOp.class),
             Map.entry("create", Change.Create.class),

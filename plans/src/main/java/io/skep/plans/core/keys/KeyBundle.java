@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The generated keys of one state. A bundle has no unencrypted stored form.
+ * The SSH and TLS keys that skep generated for one state. A bundle is only ever stored encrypted.
  *
  * @param files file contents by path relative to the data directory, such as {@code keys/lab_ed25519}
  */

@@ -21,16 +21,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The generated keys in a checkout. The file {@code keys.synced} lists digests of the versions that were downloaded
- * from or uploaded to the backend. It distinguishes an outdated copy, which may be overwritten, from a key that exists
- * nowhere else.
+ * Reads and writes the generated keys in the local data directory. The file {@code keys.synced} lists digests of the
+ * key files as they were last downloaded from or uploaded to the backend. With it, skep can distinguish an outdated
+ * copy, which may be overwritten, from a key that exists nowhere else.
  *
  * @param path the workspace's data directory
  */
 public record KeyDirectory(Path path) {
     private static final String SYNCED_FILE = "keys.synced";
 
-    /** Matches only the names that skep generates, so a user's own key in these directories is never uploaded. */
+    /**
+     * Returns whether a relative path is one at which skep generates a key. A user's own key in these directories does
+     * not match, so it is never uploaded.
+     */
     static boolean isKeyFile(String name) {
         return name.matches(
                 "keys/[^/]+_ed25519(\\.pub)?|tls/authority\\.json|tls/(?!\\.\\.?/)[^/]+/(ca|cert|key)\\.pem");

@@ -4,7 +4,10 @@ import io.skep.plans.core.state.State;
 
 /** Relates key files to the resources in a state. Implemented by the modules that define those resources. */
 public interface KeyUsage {
-    /** Returns whether this checkout's CA is the one in the state. An outdated CA is not uploaded. */
+    /**
+     * Returns whether the CA in the local data directory is the one that the state refers to. An outdated CA is not
+     * uploaded.
+     */
     boolean hasCurrentCa(State state);
 
     /**

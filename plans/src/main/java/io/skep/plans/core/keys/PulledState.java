@@ -18,7 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record PulledState(String snapshot, Optional<String> keys) {
     private static final String KEYS_FIELD = "encrypted_keys";
 
-    /** Splits a document. Invalid JSON is passed on as the snapshot, whose reader reports it. */
+    /**
+     * Splits a document into the snapshot and the keys. Invalid JSON is returned as the snapshot, so that parsing the
+     * snapshot reports the error.
+     */
     public static PulledState parse(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         try {

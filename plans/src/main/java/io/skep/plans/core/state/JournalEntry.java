@@ -17,7 +17,8 @@ public sealed interface JournalEntry {
 
     /**
      * An apply, or another operation that changes the state such as {@code state rm}, started in process {@code pid}.
-     * {@code plan} is the checksum of the applied plan. The new serial is that of the journal line.
+     * {@code plan} is the checksum of the applied plan. The state takes the serial of the journal line that holds this
+     * entry.
      */
     record Opened(String lineage, String topology, String operation, String plan, long pid, Instant at)
             implements JournalEntry {}

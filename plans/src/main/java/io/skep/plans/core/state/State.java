@@ -51,17 +51,18 @@ public record State(
     }
 
     /**
-     * Returns whether nothing was ever applied. The first plan creates such a state, even if the previous state was
-     * lost.
+     * Returns whether no plan has ever been applied to this state. A plan creates such a state whenever it finds none,
+     * including after the real state was lost.
      */
     public boolean isNeverApplied() {
         return serial == 0 && resources.isEmpty();
     }
 
     /**
-     * Returns the labels that mark this state's resources, for a topology of the given name.
+     * Returns the values with which this state's resources are labeled, for a topology of the given name.
      *
-     * @throws UserError if the state has resources that were created under another name, which is the only one that finds them
+     * @throws UserError if the state's resources were created under another topology name, because they can only be
+     *     found by that name
      */
     public Ownership ownership(String topologyName) {
         if (!resources.isEmpty() && !topology.equals(topologyName)) {

@@ -52,7 +52,10 @@ public interface Backend {
         names().forEach(this::remove);
     }
 
-    /** Returns the lock that the backend's server holds now. Most backends have no such lock. */
+    /**
+     * Returns the lock that is currently held on the backend's server, if any. Only backends whose protocol has its own
+     * lock, such as HTTP, return one.
+     */
     default Optional<ServerLock> serverLock() {
         return Optional.empty();
     }

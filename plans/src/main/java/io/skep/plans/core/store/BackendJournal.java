@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A journal in a backend. It checks the lock before each write, so that a process that lost the lock writes nothing. It
- * checks again afterward, so that a new holder, which acquires the lock before it reads, sees every entry that was
- * reported as durable.
+ * A journal stored in a {@link Backend}. It checks the state lock before each write, so that a process that has lost
+ * the lock writes nothing. It checks again after the write, because another process may have taken over the lock and
+ * read the journal in between. An entry is therefore reported as durable only if the next lock holder will see it.
  */
 final class BackendJournal implements Journal {
     private final long serial;

@@ -20,8 +20,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Stores a state in a backend. {@code state-5.json} is the snapshot at the end of serial 5, and {@code journal-5.jsonl}
- * holds the changes made in that serial. The current state is the newest snapshot with all later journals replayed.
+ * Stores a state in a backend. Each change to the state gets the next serial number. For serial 5, {@code
+ * journal-5.jsonl} holds the changes and {@code state-5.json} is the resulting snapshot; together they are one
+ * generation. The current state is the newest snapshot with all later journals replayed.
  *
  * <p>Snapshots and journals are only created under names that do not exist yet, so only one process can write a given
  * serial. The process may be killed between any two writes without harm. Only the newest generations are retained.
@@ -62,7 +63,10 @@ public class BackendStateStore implements StateStore {
         return state;
     }
 
-    /** Stores the generated keys in a directory together with this state, if the state is encrypted. */
+    /**
+     * Enables key sharing: if the state is encrypted, the generated keys in the given directory are stored in the
+     * backend with it. Returns this store.
+     */
     public final BackendStateStore withSharedKeys(KeyDirectory directory, StateEncryption encryption, KeyUsage usage) {
         keys = Optional.of(new SharedKeys(backend, encryption, directory, usage));
         return this;
@@ -161,8 +165,8 @@ public class BackendStateStore implements StateStore {
     }
 
     /**
-     * Registers a listener that runs when this store gets a new serial. From then on, a failure no longer means that
-     * nothing changed.
+     * Registers a listener that runs when this store starts a new serial or deletes the state. Callers use it to know
+     * whether a later failure left the state unchanged.
      */
     public final void onChange(Runnable listener) {
         changeListener = listener;
@@ -300,8 +304,9 @@ public class BackendStateStore implements StateStore {
     }
 
     /**
-     * Writes the snapshot that a killed run did not write. Also replaces that run's journal with a copy, because its
-     * writer may only be suspended and could still append to it.
+     * Writes the snapshot for the state's serial if it is missing because the previous run was killed. Also replaces
+     * that run's journal with a copy, so that if the process was only suspended, its open file no longer refers to the
+     * stored journal.
      */
     private void checkpoint(State state) {
         SortedSet<String> names = backend.names();

@@ -15,12 +15,12 @@ public final class Generations {
     private final StateCodec codec;
 
     /**
-     * What is retained of one serial.
+     * The snapshot and journal details of one serial.
      *
-     * @param opened the entry that started it; empty if its journal is missing or unreadable
+     * @param opened the journal's first entry; empty if the journal is missing or unreadable
      * @param outcome {@code complete}, {@code failed} or {@code stopped}; empty if the run was killed or the outcome is
      *     unknown
-     * @param state the state at its end; empty if the snapshot is missing or damaged
+     * @param state the resulting state; empty if the snapshot is missing or damaged
      */
     public record Generation(
             long serial, Optional<JournalEntry.Opened> opened, Optional<String> outcome, Optional<State> state) {}

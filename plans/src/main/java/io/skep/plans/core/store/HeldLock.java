@@ -64,8 +64,8 @@ final class HeldLock implements StateLock, LockFence {
     }
 
     /**
-     * Writes a heartbeat and tolerates a failure. A briefly full disk must not abort an apply, and nothing is lost
-     * unless another process takes the lock over.
+     * Writes a heartbeat, and only records a failure instead of throwing it. A briefly full disk must not abort an
+     * apply, and a missed heartbeat matters only if another process takes over the lock.
      */
     private void writeHeartbeat() {
         try {

@@ -155,8 +155,8 @@ public final class JournalCodec {
     }
 
     /**
-     * Returns whether the rest contains a zero byte. A power failure can leave a file with its new length but without
-     * its new content.
+     * Returns whether there is a zero byte at or after {@code start}. After a power failure, a file can have its new
+     * length with zeros in place of the new content.
      */
     private static boolean containsZeroByte(byte[] bytes, int start) {
         for (int offset = start; offset < bytes.length; offset++) {

@@ -97,7 +97,7 @@ public final class Leases {
         }
         serverLock().filter(lock -> lock.belongsTo(holder.record())).ifPresent(backend::release);
         long token = holder.record().token() + 1;
-        byte[] record = codec.lock(newRecord("force-unlock", token, token));
+        byte[] record = codec.encodeLock(newRecord("force-unlock", token, token));
         if (!backend.createNonDurable(ObjectName.LOCK.of(token), record)) {
             throw new StateLockedException(
                     "Another run has just acquired the lock. Nothing was unlocked. Run `skep lock show` for details.");
@@ -117,7 +117,10 @@ public final class Leases {
         holder().map(LockHolder::record).filter(lock::belongsTo).ifPresent(lease -> forceUnlock(lease.id()));
     }
 
-    /** Makes one attempt. Until the deadline, a held server lock counts as busy, like a held lease. */
+    /**
+     * Makes one attempt to acquire the lock. Before the deadline, a lock held on the backend's server is reported as
+     * busy, so that the caller retries; afterward its exception is thrown.
+     */
     private Attempt tryAcquire(String operation, Instant deadline) {
         try {
             return tryAcquire(operation);
@@ -168,7 +171,7 @@ public final class Leases {
     }
 
     private Optional<HeldLock> tryCreateLease(LockRecord newLease, Backend.ProcessLock processLock) {
-        if (!backend.createNonDurable(ObjectName.LOCK.of(newLease.token()), codec.lock(newLease))) {
+        if (!backend.createNonDurable(ObjectName.LOCK.of(newLease.token()), codec.encodeLock(newLease))) {
             return Optional.empty();
         }
         if (latestToken().orElse(0L) != newLease.token()) {
@@ -206,7 +209,7 @@ public final class Leases {
 
     private Optional<LockHolder> readHolder(long token) {
         return backend.read(ObjectName.LOCK.of(token)).map(bytes -> {
-            LockRecord record = codec.lock(bytes, backend.location() + "/" + ObjectName.LOCK.of(token));
+            LockRecord record = codec.decodeLock(bytes, backend.location() + "/" + ObjectName.LOCK.of(token));
             return new LockHolder(record, lastHeartbeat(record), backend.exists(ObjectName.RELEASED.of(token)));
         });
     }

@@ -7,22 +7,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The naming patterns of a state's objects in a backend. Each name contains a number, such as a serial or a lock token.
+ * The types of object that a state stores in a {@link Backend}, and how each is named. A name consists of a prefix, a
+ * number and a suffix, such as {@code state-5.json}. The names are part of the storage format and must not change.
  */
 public enum ObjectName {
-    /** The state at the end of a serial. */
+    /** A snapshot of the whole state, numbered by its serial. */
     SNAPSHOT("state-", ".json"),
-    /** The changes made in a serial. */
+    /** The journal of one apply or other state change, numbered by the serial that it produces. */
     JOURNAL("journal-", ".jsonl"),
-    /** The generated keys, encrypted. */
+    /** The encrypted bundle of generated keys, numbered by a version that increases with each upload. */
     KEYS("keys-", ".json"),
-    /** The lock record for a token. */
+    /** The record of who acquired the state lock, numbered by its fencing token (see {@link Leases}). */
     LOCK("lock-", ".json"),
-    /** The time of the last heartbeat for a token. */
+    /** The time of the lock holder's last heartbeat, numbered by the lock's fencing token. */
     HEARTBEAT("beat-", ""),
-    /** Marks the lock with a token as released. */
+    /** An empty object whose existence means that the lock was released, numbered by the lock's fencing token. */
     RELEASED("free-", ""),
-    /** The process lock. */
+    /** The name passed to {@link Backend#tryProcessLock}. Its number changes each time the state is force-unlocked. */
     PROCESS_LOCK("gate-", "");
 
     private static final int MAX_DIGITS = 18;
@@ -38,12 +39,12 @@ public enum ObjectName {
                 Pattern.quote(prefix) + "(0|[1-9]\\d{0," + (MAX_DIGITS - 1) + "})" + Pattern.quote(suffix));
     }
 
-    /** Returns the name for a number, such as {@code state-5.json}. */
+    /** Returns the name of the object of this type with the given number, such as {@code state-5.json}. */
     public String of(long number) {
         return prefix + number + suffix;
     }
 
-    /** Returns the numbers of the names that match this pattern. */
+    /** Returns the numbers of all objects of this type among the given names, in ascending order. */
     public SortedSet<Long> numbersIn(Collection<String> names) {
         SortedSet<Long> numbers = new TreeSet<>();
         for (String name : names) {

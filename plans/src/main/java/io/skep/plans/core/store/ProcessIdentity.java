@@ -14,6 +14,8 @@ import java.util.Optional;
  * /etc/machine-id} identifies the machine, {@code /proc/sys/kernel/random/boot_id} the boot, and {@code
  * /proc/self/ns/pid} the PID namespace.
  *
+ * @param machineName the host name, for messages
+ * @param machine the machine ID, or the host name if there is none
  * @param boot the boot ID; empty if unknown
  * @param ids the PID namespace of {@code pid}; containers have their own
  * @param started the start time of the process in epoch milliseconds; 0 if unknown
@@ -31,7 +33,7 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
                 readFirstLine(Path.of("/proc/sys/kernel/random/boot_id")).orElse(""),
                 readLink(Path.of("/proc/self/ns/pid")),
                 pid,
-                started(pid).orElse(0L));
+                startTimeOf(pid).orElse(0L));
     }
 
     /** Returns the boot ID and PID namespace in the form that a lock record stores. */
@@ -75,13 +77,13 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
         if (process.isEmpty()) {
             return false;
         }
-        Optional<Long> actualStartTime = started(pid);
+        Optional<Long> actualStartTime = startTimeOf(pid);
         return started == 0
                 || actualStartTime.isEmpty()
                 || Math.abs(actualStartTime.get() - started) < START_TIME_TOLERANCE_MILLIS;
     }
 
-    private static Optional<Long> started(long pid) {
+    private static Optional<Long> startTimeOf(long pid) {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().startInstant())
                 .map(Instant::toEpochMilli);

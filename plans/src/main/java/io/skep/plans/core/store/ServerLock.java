@@ -4,8 +4,8 @@ import io.skep.plans.core.state.LockRecord;
 import java.util.Optional;
 
 /**
- * A lock of the backend's server, as opposed to skep's own lease. skep holds it for one write only, so a lock that
- * persists is stale.
+ * A lock that the backend's server implements, such as that of Terraform's HTTP protocol. It is separate from the state
+ * lock in {@link Leases}. skep holds it for one write only, so a lock that persists is stale.
  *
  * @param id the argument for {@code skep force-unlock}
  * @param process the skep process that acquired it; empty if another program did, or if the server does not report it

@@ -22,11 +22,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Synchronizes the generated keys of a checkout with those in the backend. The backend holds them in {@code
- * keys-N.json}, always encrypted.
+ * Synchronizes the generated keys in the local data directory with those in the backend, so that everyone who uses the
+ * state has them. The backend holds them in {@code keys-N.json}, always encrypted.
  *
- * <p>The backend's version of a file wins. Only a running apply replaces or deletes one; any other lock holder only
- * adds files that the backend is missing. A stale or damaged checkout therefore cannot overwrite the team's keys.
+ * <p>If a file differs, the backend's version takes precedence. Only a running apply replaces or deletes a file in the
+ * backend; any other lock holder only adds missing files. Stale or damaged local files therefore cannot overwrite the
+ * team's keys.
  */
 public final class SharedKeys {
     private final Backend backend;
@@ -65,8 +66,8 @@ public final class SharedKeys {
     }
 
     /**
-     * Re-encrypts the keys with the key of the next snapshot. If encryption is off, downloads the keys and removes them
-     * from the backend.
+     * Re-encrypts the bundle with the current encryption key, which the next snapshot will use too. If encryption is
+     * off, downloads the keys and removes them from the backend.
      */
     synchronized void reencrypt(State state, LockFence fence) {
         download(state.lineage(), true);
@@ -81,8 +82,8 @@ public final class SharedKeys {
     }
 
     /**
-     * Returns a journal that protects the keys that a step wrote before it records the step: it makes git ignore them
-     * and, if the state is encrypted, uploads them.
+     * Wraps a journal so that new keys are saved before each entry is appended. Saving makes git ignore the keys and,
+     * if the state is encrypted, uploads them. A step is therefore never recorded without the keys that it generated.
      */
     synchronized Journal withKeyUpload(Journal journal, State state, LockFence fence) {
         SortedMap<String, String> before = encryption.isEnabled() ? directory.read() : new TreeMap<>();
@@ -117,7 +118,7 @@ public final class SharedKeys {
         };
     }
 
-    /** Stops uploading. */
+    /** Unregisters the uploader that {@link #withKeyUpload} registered. */
     synchronized void stopUploading() {
         GeneratedKeys.unregister(directory.path(), uploader);
     }
@@ -132,8 +133,8 @@ public final class SharedKeys {
     }
 
     /**
-     * Writes exported keys into the checkout, from where the next write of the state uploads them. Keys that are
-     * already in the backend take precedence, because the hosts trust those regardless of the age of the pushed state.
+     * Writes exported keys to the local data directory; the next write of the state uploads them. Keys that are already
+     * in the backend take precedence, because those are the ones that the hosts trust, however old the pushed state is.
      */
     public synchronized void importKeys(String exported, String name) {
         KeyBundle bundle = KeyBundle.decrypt(exported.getBytes(StandardCharsets.UTF_8), name, encryption);
@@ -209,7 +210,10 @@ public final class SharedKeys {
         }
     }
 
-    /** Reads the newest bundle of a lineage. A kill can leave older ones, and those that cannot be decrypted are never deleted. */
+    /**
+     * Reads the newest readable bundle of a lineage. A killed run can leave older bundles behind. The readable ones are
+     * remembered so that the next save deletes them; a bundle that cannot be decrypted is never deleted.
+     */
     private Optional<KeyBundle> readLatestBundle(String lineage, boolean retry) {
         SortedSet<Long> numbers = ObjectName.KEYS.numbersIn(backend.names());
         latestVersion = numbers.isEmpty() ? 0 : numbers.last();
@@ -222,7 +226,7 @@ public final class SharedKeys {
             }
             try {
                 Optional<KeyBundle> bundle = bytes.map(
-                                each -> KeyBundle.decrypt(each, backend.location() + "/" + name, encryption))
+                                content -> KeyBundle.decrypt(content, backend.location() + "/" + name, encryption))
                         .filter(each -> each.lineage().equals(lineage));
                 bundle.ifPresent(_ -> readableVersions.add(number));
                 found = found.or(() -> bundle);

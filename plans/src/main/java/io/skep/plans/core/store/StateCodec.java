@@ -43,7 +43,7 @@ public final class StateCodec {
         this.encryption = encryption;
     }
 
-    /** Returns a copy without encryption, for documents that users exchange. */
+    /** Returns a copy without encryption, for {@code skep state pull} and {@code skep state push}. */
     public StateCodec withoutEncryption() {
         return new StateCodec(types);
     }
@@ -70,7 +70,7 @@ public final class StateCodec {
     }
 
     /** Serializes a lock record. */
-    public byte[] lock(LockRecord lock) {
+    public byte[] encodeLock(LockRecord lock) {
         return (json("").toPrettyJson(lock) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -79,7 +79,7 @@ public final class StateCodec {
      *
      * @throws UserError if it is damaged or has a newer format
      */
-    public LockRecord lock(byte[] bytes, String name) {
+    public LockRecord decodeLock(byte[] bytes, String name) {
         try {
             JsonNode tree = json("").parse(new String(bytes, StandardCharsets.UTF_8));
             if (tree.path("format").asInt(0) > LockRecord.FORMAT) {

@@ -22,7 +22,7 @@ import net.schmizz.sshj.userauth.method.AuthNone;
  */
 public final class Authentication {
 
-    /** fail2ban bans an address after five refused connections by default. */
+    /** Stays below the five refused connections after which fail2ban bans an address by default. */
     private static final int MAX_CONNECTIONS = 4;
 
     private static final String PUBLIC_KEY_METHOD = "publickey";

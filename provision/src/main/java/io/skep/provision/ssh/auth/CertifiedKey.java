@@ -17,8 +17,8 @@ import net.schmizz.sshj.signature.Signature;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 
 /**
- * Authenticates with a key file and its OpenSSH certificate (PROTOCOL.certkeys). This class signs by itself because
- * SSHJ would use SHA-1 for an RSA certificate. The certificate is sent exactly as it is in the file.
+ * Authenticates with a key file and its OpenSSH certificate (PROTOCOL.certkeys). This class creates the signature
+ * itself, because SSHJ would use SHA-1 for an RSA certificate. The certificate is sent exactly as it is in the file.
  */
 final class CertifiedKey {
 

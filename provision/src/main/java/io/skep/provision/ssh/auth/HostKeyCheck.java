@@ -32,8 +32,8 @@ public final class HostKeyCheck implements HostKeyVerifier {
     private record KnownKey(String fingerprint, Optional<String> type, String location, KnownHostsFile.Marker mark) {}
 
     /**
-     * The last entry takes effect only if legacy algorithms are allowed, because disabled algorithms are filtered out
-     * later.
+     * The signature algorithms for an RSA host key. {@code ssh-rsa} takes effect only if legacy algorithms are allowed,
+     * because disabled algorithms are filtered out later.
      */
     private static final List<String> RSA_ALGORITHMS = List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
 

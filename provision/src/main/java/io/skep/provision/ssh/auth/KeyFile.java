@@ -30,8 +30,8 @@ record KeyFile(Path path) {
     }
 
     /**
-     * Returns whether a key or certificate in wire format belongs to this key. A certificate contains the key's fields
-     * without its type.
+     * Returns whether a public key or certificate in wire format belongs to this key file. It searches for the key's
+     * fields without the leading type name, because a certificate has a different type name.
      */
     boolean matches(byte[] blob) {
         return publicKey()
@@ -52,7 +52,7 @@ record KeyFile(Path path) {
             Matcher line = PUBLIC_KEY.matcher(isPublic() ? text : readText(Path.of(path + ".pub")));
             return line.lookingAt() ? Optional.of(Base64.getDecoder().decode(line.group(1))) : Optional.empty();
         } catch (Buffer.BufferException | IllegalArgumentException e) {
-            // Loading the private key fails too, and that is reported.
+            // Loading the private key will fail too, and the error is reported there.
             return Optional.empty();
         }
     }
@@ -75,7 +75,7 @@ record KeyFile(Path path) {
         try {
             return Files.isRegularFile(file) ? decodeLatin1(UserFiles.readBytes(file)) : "";
         } catch (IOException e) {
-            // Loading the private key fails too, and that is reported.
+            // Loading the private key will fail too, and the error is reported there.
             return "";
         }
     }

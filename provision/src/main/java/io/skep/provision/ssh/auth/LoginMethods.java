@@ -33,7 +33,10 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
  */
 public final class LoginMethods {
 
-    /** One way to authenticate. A method keeps state, so each connection gets a new one. */
+    /**
+     * One credential to offer to the server. An {@link AuthMethod} is stateful, so the supplier creates a new one for
+     * each connection.
+     */
     record Offer(String description, Supplier<AuthMethod> method) {}
 
     /**

@@ -16,7 +16,10 @@ public final class LoginRejectedException extends RemoteException {
         this.connections = connections;
     }
 
-    /** Wraps a jump host's rejection for a host behind it. The target host itself has rejected no connections. */
+    /**
+     * Wraps a jump host's rejection as a failure to reach the host behind it. The count of rejected connections is
+     * zero, because that host was never contacted.
+     */
     public LoginRejectedException(String message, LoginRejectedException cause) {
         super(message, false, cause);
         this.connections = 0;

@@ -13,8 +13,9 @@ public final class SshSyntax {
     private SshSyntax() {}
 
     /**
-     * Returns the name under which ssh knows a host. {@code Host} takes patterns and has no escapes, so other characters are replaced, and a digest
-     * keeps different names apart.
+     * Returns a name that is safe to use as a {@code Host} alias. That keyword takes patterns and has no escapes, so
+     * unsafe characters are replaced with underscores. If any are, a short digest is appended so that different names
+     * get different aliases.
      */
     public static String alias(String name) {
         String safe = name.replaceAll(UNSAFE_IN_ALIAS, "_");
@@ -43,7 +44,11 @@ public final class SshSyntax {
         return quote(escapeTokens(text));
     }
 
-    /** Returns the text, or fails if it has a control character, for which there is no escape. */
+    /**
+     * Returns the text unchanged.
+     *
+     * @throws UserError if it contains a control character, which ssh_config cannot escape
+     */
     static String requireSingleLine(String text) {
         if (text.chars().anyMatch(Character::isISOControl)) {
             throw new UserError("Cannot write " + ValuePrinter.quote(text)

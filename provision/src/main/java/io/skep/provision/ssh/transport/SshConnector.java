@@ -119,8 +119,9 @@ public final class SshConnector {
     }
 
     /**
-     * Rethrows the last rejection instead of provoking another one. A host that has just booted is exempt unless a
-     * password is used, because it may still be installing its keys.
+     * Rethrows the last rejection if another login attempt would risk a ban. That is always the case with a password.
+     * With keys, it is the case after several recent rejections, unless the host has just booted and may still be
+     * installing its keys.
      */
     private void throwIfRetryNotAllowed() throws LoginRejectedException {
         if (lastRejection.isEmpty()) {

@@ -16,7 +16,7 @@ import net.schmizz.sshj.transport.TransportException;
  */
 public final class SshLink implements AutoCloseable {
 
-    /** OpenSSH allows ten sessions per connection by default; two are left spare. */
+    /** OpenSSH allows ten sessions per connection by default. This limit leaves a margin of two. */
     static final int MAX_SESSIONS = 8;
 
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(15);
