@@ -145,7 +145,7 @@ public final class SwarmTypes {
                     .forEach(node -> dependencies.add(node.address().as("engine")));
             return new Resource(swarm.address(), swarm.spec(), dependencies, swarm.location());
         });
-        // This includes autolock = false, because autolock stays enabled until the swarm has been updated.
+        // An explicit autolock = false counts too, because autolock stays enabled until the swarm has been updated.
         boolean autolockConfigured = Optional.ofNullable(completed.get(Cluster.ADDRESS))
                 .flatMap(swarm -> Values.boolOf(swarm.spec(), Autolock.SETTING))
                 .isPresent();

@@ -26,7 +26,9 @@ public record HclBlockWriter(Set<Address> declared) {
         declared = Set.copyOf(declared);
     }
 
-    /** Returns a complete block. Pass {@code false} for {@code label} if only one resource of the kind can exist. */
+    /**
+     * Returns a complete block. Pass {@code false} for {@code withLabel} if only one resource of the kind can exist.
+     */
     public String block(AdoptedResource adopted, boolean withLabel) {
         return adopted.address().kind()
                 + (withLabel ? " " + ValuePrinter.quote(adopted.address().name()) : "")

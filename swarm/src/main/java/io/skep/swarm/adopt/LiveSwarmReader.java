@@ -177,8 +177,7 @@ public final class LiveSwarmReader {
     /** Returns whether the object can be adopted. If it cannot, records why it is skipped. */
     private boolean checkAdoptable(String kind, String name, JsonNode labels) {
         if (!OwnerLabels.hasNoOwner(labels)) {
-            skipped.add(kind + " " + name + " belongs to another skep topology ("
-                    + OwnerLabels.unmanagedReason(labels, context.ownership()).orElse("ours") + ")");
+            skipped.add(kind + " " + name + " is already managed by skep (" + OwnerLabels.unmanagedReason(labels, context.ownership()).orElse("it belongs to this topology") + ")");
             return false;
         } else if (!ValuePrinter.isIdentifier(name)
                 || !ObjectNames.dockerName(Address.of(kind, name)).equals(name)) {

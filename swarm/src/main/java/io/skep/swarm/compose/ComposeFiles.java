@@ -84,13 +84,12 @@ public final class ComposeFiles {
         Mapping resolved = file.without("include");
         Optional<YamlNode> includes = file.get("include");
         for (YamlNode include : includes.map(YamlNode::items).orElse(List.of())) {
-            resolved = mergeIncluded(resolved, resolveIncludes(include, directory, variables, chain));
+            resolved = mergeIncluded(resolved, loadInclude(include, directory, variables, chain));
         }
         return resolved;
     }
 
-    private Mapping resolveIncludes(
-            YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
+    /** Loads the files that one {@code include} entry names. */ private Mapping loadInclude(YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
         Mapping options = include instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Map.of("path", new Entry(include.range(), include)), include.range());

@@ -28,8 +28,8 @@ public final class ComposeMerger {
     /**
      * Merges the later mapping over the earlier one.
      *
-     * @param path the path of both mappings: empty for whole files, {@code services.web} for a service and the one it
-     *     extends
+     * @param path the dotted key path of the mappings, which selects the merge rules. It is empty for whole files, and
+     *     is a path such as {@code services.web} when a service is merged over the service that it extends.
      */
     static Mapping merge(Mapping earlier, Mapping later, String path) {
         SequencedMap<String, Entry> merged = new LinkedHashMap<>(earlier.entries());
@@ -132,8 +132,8 @@ public final class ComposeMerger {
     }
 
     /**
-     * Converts a list of {@code NAME=text} items to a mapping, in which a bare name is null. Returns other values
-     * unchanged.
+     * Converts a list of {@code NAME=text} items to a mapping. A name without {@code =} maps to null. Returns other
+     * values unchanged.
      */
     public static YamlNode toDictionary(YamlNode value) {
         if (!(value instanceof Items list)) {
@@ -145,7 +145,7 @@ public final class ComposeMerger {
             int separator = text.indexOf('=');
             Scalar entryValue = separator < 0
                     ? new Scalar("", Kind.NULL, item.range())
-                    : YamlNode.text(text.substring(separator + 1), item.range());
+                    : YamlNode.stringScalar(text.substring(separator + 1), item.range());
             entries.put(separator < 0 ? text : text.substring(0, separator), new Entry(item.range(), entryValue));
         }
         return new Mapping(entries, list.range(), list.mergeTag());
@@ -169,12 +169,11 @@ public final class ComposeMerger {
         Stream<YamlNode> hosts = value instanceof Mapping mapping
                 ? mapping.entries().entrySet().stream()
                         .flatMap(host -> YamlNode.texts(host.getValue().value()).stream()
-                                .<YamlNode>map(address -> YamlNode.text(
-                                        host.getKey() + ":" + address,
+                                .<YamlNode>map(address -> YamlNode.stringScalar(host.getKey() + ":" + address,
                                         host.getValue().keyRange())))
                 : YamlNode.items(value).stream()
                         .map(item -> YamlNode.text(item)
-                                .<YamlNode>map(text -> YamlNode.text(text.replaceFirst("[=:]", ":"), item.range()))
+                                .<YamlNode>map(text -> YamlNode.stringScalar(text.replaceFirst("[=:]", ":"), item.range()))
                                 .orElse(item));
         return new Items(hosts.toList(), value.range());
     }

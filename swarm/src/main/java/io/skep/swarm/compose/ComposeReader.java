@@ -63,7 +63,7 @@ public final class ComposeReader {
             return ComposeYamlReader.read(file, diagnostics)
                     .map(parsed -> new ModelInterpolator(variables, reportedUnsetVariables, diagnostics, differences)
                             .interpolate(parsed))
-                    .map(new FilePaths(directory)::rebase);
+                    .map(new FilePaths(directory)::rebaseAll);
         } catch (IOException e) {
             reportUnreadable(path, e, location);
             return Optional.empty();
@@ -116,7 +116,7 @@ public final class ComposeReader {
                     "Variable not set",
                     path,
                     parsed.unsetLines(),
-                    "a dollar sign starts the name of a variable that is not set. To keep the dollar sign, write $$.",
+                    "a dollar sign is followed by the name of a variable that is not set. For a literal dollar sign, write $$.",
                     location);
             if (format == EnvFormat.SERVICE) {
                 warn(
@@ -160,7 +160,10 @@ public final class ComposeReader {
         }
     }
 
-    /** Warns once per file. The message has line numbers only, because the lines may hold passwords. */
+    /**
+     * Reports a warning about lines of a file, once per file and summary. The message gives only the line numbers,
+     * because the lines may contain passwords.
+     */
     private void warn(String summary, String path, Set<Integer> lines, String detail, SourceRange location) {
         if (!lines.isEmpty() && reportedWarnings.add(summary + ":" + path)) {
             String numbers =

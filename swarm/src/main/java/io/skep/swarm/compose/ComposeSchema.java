@@ -78,7 +78,8 @@ public final class ComposeSchema {
      * @param serviceKeys the keys to suggest for a misspelled one
      */
     public static void validate(Mapping model, Set<String> serviceKeys, Diagnostics diagnostics) {
-        // Where the schema allows several forms, each of them fails. The error that got furthest names the cause.
+        // If a value matches none of the forms that the schema allows, the validator reports an error for each form.
+        // The error with the deepest path is the most specific, so it is sorted first.
         SequencedMap<NodePath, List<Error>> byPath = SchemaHolder.SCHEMA.validate(toJson(model)).stream()
                 .sorted(Comparator.comparingInt(
                         error -> -error.getInstanceLocation().getNameCount()))

@@ -34,13 +34,13 @@ public final class ComposeValues {
             "stdin_open",
             "tty");
 
-    /** The mappings of free-form strings. */
+    /** The keys whose values are mappings of free-form strings. */
     static final Set<String> DICTIONARIES = Set.of("driver_opts", "environment", "labels", "options", "sysctls");
 
-    /** The mappings from user-chosen names to settings. */
+    /** The keys whose values are mappings from user-chosen names to settings. */
     private static final Set<String> NAMED = Set.of("networks", "ulimits");
 
-    /** The keys whose content a swarm does not use, or that hold addresses. */
+    /** The keys that are not normalized, because a swarm does not use their values or because they hold addresses. */
     private static final Set<String> UNCHANGED = Set.of(
             "annotations",
             "aux_addresses",
@@ -54,7 +54,10 @@ public final class ComposeValues {
             "provider",
             "storage_opt");
 
-    /** The settings for which an empty string, as an unset variable leaves it, selects the default. */
+    /**
+     * The settings for which an empty string selects the default. Interpolating an unset variable produces an empty
+     * string.
+     */
     private static final Set<String> DEFAULT_IF_EMPTY = Set.of(
             "condition",
             "cpus",
@@ -110,7 +113,8 @@ public final class ComposeValues {
                                 .toList(),
                         list.range());
             case Scalar scalar when BOOLEANS.contains(key) && scalar.kind() == Kind.TEXT -> toBoolean(key, scalar);
-            // The spelling of a file mode decides whether it gets a warning.
+            // A file mode keeps its original text, which is needed later to warn about a mode that is written in
+            // decimal.
             case Scalar scalar -> scalar.kind() == Kind.NUMBER && !key.equals("mode") ? toDecimal(scalar) : scalar;
         };
     }

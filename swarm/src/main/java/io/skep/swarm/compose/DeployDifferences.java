@@ -19,13 +19,17 @@ public final class DeployDifferences {
     private final Set<SourceRange> overrides = new HashSet<>();
     private boolean dotEnvReported;
 
-    /** @param files the stack's Compose files, in the order in which they are merged */
+    /**
+     * Creates a reporter for one stack.
+     *
+     * @param files the stack's Compose files, in the order in which they are merged
+     */
     public DeployDifferences(List<String> files, Diagnostics diagnostics) {
         this.files = List.copyOf(files);
         this.diagnostics = diagnostics;
     }
 
-    /** Reports a difference once, however many aliases repeat it. */
+    /** Reports a difference once, even if YAML aliases repeat the value. */
     public void warn(String detail, SourceRange location) {
         Diagnostic warning = Diagnostic.warning(SUMMARY, detail, location);
         if (reported.add(warning)) {
@@ -63,7 +67,7 @@ public final class DeployDifferences {
         return overrides.contains(location);
     }
 
-    /** Returns whether the first location is in a Compose file that is merged over the file of the second. */
+    /** Returns whether {@code location} is in a Compose file that is merged later than the file of {@code other}. */
     public boolean isInLaterFile(SourceRange location, SourceRange other) {
         return files.contains(other.file()) && files.indexOf(location.file()) > files.indexOf(other.file());
     }

@@ -58,7 +58,7 @@ public final class EnvFile {
     private final Function<String, Optional<Secret>> secrets;
     private final Map<String, Secret> derived = new TreeMap<>();
 
-    /** A secret that the value being parsed refers to. */
+    /** A secret that the value being parsed refers to, if any. */
     private Optional<Secret> referencedSecret = Optional.empty();
 
     private long expandedLength;
@@ -116,7 +116,7 @@ public final class EnvFile {
                 parseLine(line, end);
             }
             if (variables.size() > MAX_VARIABLES) {
-                throw new InterpolationException("An env file can contain at most 100,000 variables.");
+                throw new InterpolationException("An env file can contain at most 100,000 variables. Remove the ones that are not needed.");
             }
             for (int index = start; index < Math.min(position, text.length()); index++) {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
@@ -128,7 +128,7 @@ public final class EnvFile {
     private void parseRawLine(String line) throws InterpolationException {
         int equals = line.indexOf('=');
         if (equals == 0) {
-            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value.");
+            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
         }
         if (equals < 0) {
             inherit(line.strip());
@@ -155,14 +155,14 @@ public final class EnvFile {
     private void parseLine(String line, int end) throws InterpolationException {
         Matcher prefix = ASSIGNMENT_PREFIX.matcher(text).region(position, end);
         if (!prefix.lookingAt()) {
-            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value.");
+            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
         }
         String name = prefix.group(1);
         String prefixText = prefix.group();
         position = prefix.end();
         if (prefixText.indexOf('=') < 0 && prefixText.indexOf(':') < 0) {
             if (position < end) {
-                throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value.");
+                throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
             }
             inherit(name);
         } else {
@@ -184,7 +184,7 @@ public final class EnvFile {
             if (!rest.isEmpty() && !rest.startsWith("#")) {
                 if (close > end) {
                     throw new InterpolationException(
-                            "The quoted value that starts on line " + lineNumber + " is followed by more text.");
+                            "The quoted value that starts on line " + lineNumber + " is followed by more text." + " Add the missing closing quote, or move the text inside the quotes.");
                 }
                 return text.substring(position, end);
             }
@@ -204,7 +204,7 @@ public final class EnvFile {
                 return index;
             }
         }
-        throw new InterpolationException("A quote on line " + lineNumber + " is not closed.");
+        throw new InterpolationException("A quote on line " + lineNumber + " is not closed. Add the closing quote.");
     }
 
     private String interpolate(String plain) throws InterpolationException {
@@ -220,12 +220,9 @@ public final class EnvFile {
         try {
             value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber)).interpolateLeniently(plain);
         } catch (InterpolationException e) {
-            // The message of ${NAME:?message} is expanded too.
+            // The error text in ${NAME:?message} is interpolated too, so it may contain a sensitive value.
             throw new InterpolationException(
-                    "Line " + lineNumber + ": "
-                            + (referencedSecret.isEmpty()
-                                    ? e.detail()
-                                    : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."));
+                    "Line " + lineNumber + ": " + (referencedSecret.isEmpty() ? e.detail() : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable." + " Check the syntax of its variables, and that the required ones are set."));
         }
         expandedLength += value.length();
         if (expandedLength > Interpolation.MAX_TOTAL) {

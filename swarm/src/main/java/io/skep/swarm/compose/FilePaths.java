@@ -39,7 +39,7 @@ public final class FilePaths {
     }
 
     /** Returns the file with all its paths rebased. */
-    Mapping rebase(Mapping file) {
+    Mapping rebaseAll(Mapping file) {
         Mapping rebased = mapSection(file, "services", this::rebaseService);
         rebased = mapSection(rebased, "configs", definition -> mapValue(definition, "file", this::rebasePath));
         return mapSection(rebased, "secrets", definition -> mapValue(definition, "file", this::rebasePath));

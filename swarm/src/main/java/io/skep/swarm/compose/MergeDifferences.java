@@ -135,7 +135,10 @@ record MergeDifferences(DeployDifferences differences) {
         return attachment.get("aliases").map(YamlNode::texts).orElse(List.of());
     }
 
-    /** Docker keeps one entry per source; the specification keeps one per target. */
+    /**
+     * Warns if the merged list mounts one source at several targets. Docker keeps one entry per source, while the
+     * specification keeps one per target.
+     */
     private void checkFileMounts(String key, Mapping earlier, Mapping later) {
         List<YamlNode> mergedItems = ComposeMerger.merge(
                         withOnlyKey(earlier, key), withOnlyKey(later, key), "services.service")
@@ -165,7 +168,7 @@ record MergeDifferences(DeployDifferences differences) {
         }
         Mapping later = entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.keyRange());
         String inherited = earlier.entries().keySet().stream()
-                .filter(key -> !key.startsWith("x-") && (key.equals("name") || !StackNames.external(later)))
+                .filter(key -> !key.startsWith("x-") && (key.equals("name") || !StackNames.isExternal(later)))
                 .filter(key -> earlier.get(key)
                         .filter(value -> !isOverridden(value, later.get(key)))
                         .isPresent())

@@ -37,12 +37,18 @@ enum MergeRule {
     private static final Pattern SERVICE = Pattern.compile("services\\.[^.]+\\.([a-z_]+)");
     private static final Pattern TEST = Pattern.compile("services\\..+\\.healthcheck\\.test");
 
-    /** Appends a key to a path. Dots in the key, as in a service named {@code web.app}, do not separate. */
+    /**
+     * Appends a key to a dotted path. Dots in the key, as in a service named {@code web.app}, are replaced with slashes
+     * so that they are not read as separators.
+     */
     static String childPath(String path, String key) {
         return (path.isEmpty() ? "" : path + ".") + key.replace('.', '/');
     }
 
-    /** Whether the mapping at a path is a dictionary of a resource, in which a name without a value overrides. */
+    /**
+     * Returns whether the path is a name-value setting of a service or other object, such as {@code
+     * services.web.environment}. In such a setting, a later name without a value overrides the earlier value.
+     */
     static boolean isDictionary(String path) {
         return of(path) == DICTIONARY && path.indexOf('.') != path.lastIndexOf('.');
     }

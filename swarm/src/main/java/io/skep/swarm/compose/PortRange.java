@@ -8,9 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An entry of {@code ports}, in either syntax.
+ * An entry of {@code ports}, in short or long syntax.
  *
- * @param published starts at 0 if the swarm chooses the port
+ * @param address the host IP address, or an empty string if there is none
+ * @param published the published ports; the first is 0 if the swarm chooses the port
  */
 public record PortRange(String address, Span published, Span target, String protocol, String mode) {
 

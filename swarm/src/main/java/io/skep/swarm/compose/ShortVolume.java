@@ -15,8 +15,8 @@ public record ShortVolume(Optional<String> source, String target, List<String> o
     private static final Pattern DRIVE = Pattern.compile("[a-zA-Z]:[\\\\/]");
 
     /**
-     * Matches a one-letter volume name. If it were read as a drive letter, {@code v:/data:ro} would have no absolute
-     * target.
+     * Matches a mount whose volume has a one-letter name, such as {@code v:/data:ro}. The letter must not be read as a
+     * Windows drive, because the mount would then have no absolute target.
      */
     private static final Pattern ONE_LETTER_VOLUME = Pattern.compile("[a-zA-Z]:/[^:]*(:[a-zA-Z,]*)?");
 

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * Predicts how {@code docker stack deploy} interpolates a value. That command does not expand variables inside a
- * default, accepts operators without braces, and splits at the first kind of operator that occurs anywhere. Has no side
- * effects.
+ * default, and accepts operators without braces. It tries the operators {@code :-}, {@code -}, {@code :?} and {@code ?}
+ * in that order, and uses the first that occurs anywhere in the expression. Has no side effects.
  */
 final class StackInterpolation {
 

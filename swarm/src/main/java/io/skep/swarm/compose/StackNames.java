@@ -26,14 +26,14 @@ public record StackNames(Address stack) {
         return ObjectNames.dockerName(stack);
     }
 
-    /** Returns the name in the swarm of the object with this key. */
+    /** Returns the swarm's name for the object that has this key in the Compose file. */
     public String name(String key) {
         return namespace() + "_" + key;
     }
 
     /**
-     * Returns the address of the object with this key. Its name has no module prefix, because the address includes the
-     * module.
+     * Returns the address of the object that has this key in the Compose file. The name in the address has no module
+     * prefix, because the address stores the module separately.
      */
     public Address address(String kind, String key) {
         String stackName = stack.name()
@@ -49,7 +49,7 @@ public record StackNames(Address stack) {
     }
 
     /** Returns the address of an external object, which is identified only by its name. */
-    public static Address external(String kind, String key, Mapping definition) {
+    public static Address externalAddress(String kind, String key, Mapping definition) {
         return Address.of(
                 kind,
                 definition
@@ -59,7 +59,7 @@ public record StackNames(Address stack) {
     }
 
     /** Returns whether a definition is {@code external}, meaning that the stack does not create the object. */
-    public static boolean external(Mapping definition) {
+    public static boolean isExternal(Mapping definition) {
         return definition
                 .get("external")
                 .map(value -> value instanceof Mapping
@@ -67,7 +67,7 @@ public record StackNames(Address stack) {
                 .orElse(false);
     }
 
-    /** Returns the string by which a spec refers to an address. */
+    /** Returns the string that a resource's configuration uses to refer to the resource at an address. */
     public static String reference(Address address) {
         return address.module().isEmpty() ? address.name() : address.toString();
     }

@@ -59,7 +59,7 @@ final class ChunkedInput extends InputStream {
         if (remaining == 0) {
             ended = true;
             while (!HttpHead.readLine(in, MAX_LINE_LENGTH).isEmpty()) {
-                // Trailers add nothing to the engine's response documents.
+                // Skip the trailers, which skep does not use.
             }
         }
     }

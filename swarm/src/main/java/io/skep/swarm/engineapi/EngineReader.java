@@ -61,10 +61,10 @@ public class EngineReader {
         ApiRequest request = new ApiRequest("GET", INFO.toString(), "");
         JsonNode response = exchange.send(request, DEFAULT_TIMEOUT, (head, body) -> {
             checkStatus(request, head, body);
-            negotiatedVersion = version(head);
+            negotiatedVersion = selectVersion(head);
             return readDocument(request, body);
         });
-        return getObject(request, response);
+        return requireObject(request, response);
     }
 
     /** Returns the document at a path. */
@@ -72,17 +72,17 @@ public class EngineReader {
         return call("GET", path, "", DEFAULT_TIMEOUT);
     }
 
-    /** Returns the document at a path that makes the engine query a registry with the given credentials. */
+    /** Returns the document at a path, and sends credentials for the engine to use when it queries a registry. */
     public JsonNode get(ApiPath path, RegistryAuth auth) throws RemoteException, InterruptedException {
         return call("GET", path, "", auth, DEFAULT_TIMEOUT);
     }
 
     /** Returns the JSON object at a path. */
     public ObjectNode getObject(ApiPath path) throws RemoteException, InterruptedException {
-        return getObject(new ApiRequest("GET", path.toString(), ""), get(path));
+        return requireObject(new ApiRequest("GET", path.toString(), ""), get(path));
     }
 
-    private ObjectNode getObject(ApiRequest request, JsonNode response) throws RemoteException {
+    private ObjectNode requireObject(ApiRequest request, JsonNode response) throws RemoteException {
         if (response instanceof ObjectNode object) {
             return object;
         }
@@ -190,11 +190,11 @@ public class EngineReader {
         ApiRequest ping = new ApiRequest("GET", "/_ping", "");
         return exchange.send(ping, DEFAULT_TIMEOUT, (head, body) -> {
             checkStatus(ping, head, body);
-            return version(head);
+            return selectVersion(head);
         });
     }
 
-    private ApiVersion version(HttpHead head) throws RemoteException {
+    private ApiVersion selectVersion(HttpHead head) throws RemoteException {
         ApiVersion version =
                 ApiVersion.parse(head.header("api-version").orElse("1.24")).negotiated();
         if (version.compareTo(ApiVersion.OLDEST) < 0) {

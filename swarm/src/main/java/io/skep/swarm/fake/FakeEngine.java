@@ -56,8 +56,8 @@ public final class FakeEngine implements Connection {
     }
 
     /**
-     * Creates a host in a separate simulation. The host is a member of the swarm that it was in when the simulation was
-     * saved. It does not record requests.
+     * Creates a host in the given simulation. If that simulation was restored from saved data, the host rejoins its
+     * previous swarm. The host does not record requests.
      */
     public FakeEngine(String name, String address, FakeSwarms swarms) {
         this.name = name;

@@ -22,7 +22,7 @@ final class FakeLegacySwarm {
                 .filter(each -> each.path("State").path("Running").asBoolean(false))
                 .filter(each -> commandArgs(each).contains("manage"))
                 .findFirst();
-        return manager.map(each -> new CommandResult(0, EngineJson.write(info(commandArgs(each))), ""))
+        return manager.map(each -> new CommandResult(0, EngineJson.write(infoDocument(commandArgs(each))), ""))
                 .orElseGet(() -> new CommandResult(
                         7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
     }
@@ -36,7 +36,7 @@ final class FakeLegacySwarm {
                 .toList();
     }
 
-    private static ObjectNode info(List<String> words) {
+    private static ObjectNode infoDocument(List<String> words) {
         String discovery = words.getLast();
         List<String> engines = discovery.startsWith("nodes://")
                 ? List.of(discovery.substring("nodes://".length()).split(",", -1))

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Simulates the Raft state of a fake swarm: which nodes are reachable, which are managers, and which is the leader. A
- * leader stays in office until it becomes unreachable. Only nodes that are marked dirty are reevaluated. Guarded by the
- * lock of the {@link FakeSwarm}.
+ * node remains the leader until it becomes unreachable. Only nodes that are marked dirty are reevaluated. Guarded by
+ * the lock of the {@link FakeSwarm}.
  */
 final class FakeRaft {
 

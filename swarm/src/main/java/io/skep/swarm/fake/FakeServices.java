@@ -7,8 +7,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Validates and normalizes a service spec as a swarm does. Managers support fewer mount options than engines: they drop
- * most of the others and reject some. The methods have no side effects.
+ * Validates and normalizes a service spec as a swarm does. Managers support fewer mount options than engines: they
+ * silently drop most unsupported options and reject the rest. The methods have no side effects.
  *
  * <p>Sources: daemon/cluster/convert/container.go in moby 29.7, and manager/controlapi/service.go in SwarmKit.
  */

@@ -20,8 +20,8 @@ final class FakeStore {
 
     private final TreeMap<String, Map<String, ObjectNode>> objects = new TreeMap<>();
     /**
-     * An index of the managers, like the role index of a real swarm's store. Each of thousands of joining nodes lists
-     * them.
+     * An index of the managers, like the role index of a real swarm's store. It avoids a scan of all nodes each time
+     * one of thousands of joining nodes lists the managers.
      */
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 

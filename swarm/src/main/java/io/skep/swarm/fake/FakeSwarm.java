@@ -229,7 +229,7 @@ public final class FakeSwarm {
         return raft.areManagersReachableFrom(engine);
     }
 
-    /** Returns how far the clock of the leader, which dates the certificates, is ahead. */
+    /** Returns how far the leader's clock is ahead. That clock determines the validity period of node certificates. */
     synchronized Duration leaderSkew() {
         FakeEngine leader = engines.get(raft.leader());
         return leader == null ? Duration.ZERO : leader.skew();
@@ -274,8 +274,8 @@ public final class FakeSwarm {
             case "swarm" -> handleClusterRequest(method + " " + String.join("/", parts), query, body);
             case "services" ->
                 FakeServices.validate(body)
-                        .orElseGet(() -> objects(method, parts, query, FakeServices.normalize(body)));
-            case "nodes", "networks", "tasks", "secrets", "configs" -> objects(method, parts, query, body);
+                        .orElseGet(() -> handleObjectRequest(method, parts, query, FakeServices.normalize(body)));
+            case "nodes", "networks", "tasks", "secrets", "configs" -> handleObjectRequest(method, parts, query, body);
             case "volumes" -> volumes.handle(method, parts, query, body, "volumes" + id);
             default -> FakeResponse.notFound("page");
         };
@@ -290,7 +290,7 @@ public final class FakeSwarm {
         };
     }
 
-    private FakeResponse objects(String method, String[] parts, Map<String, String> query, JsonNode body) {
+    private FakeResponse handleObjectRequest(String method, String[] parts, Map<String, String> query, JsonNode body) {
         String kind = parts[0];
         JsonNode filters = EngineJson.parse(query.getOrDefault("filters", "{}"));
         if (parts.length == 1) {

@@ -83,16 +83,16 @@ public record DockerConfig(Optional<Path> directory, List<Path> searchPath) impl
      */
     private Optional<RegistryCredentials> findInAuths(JsonNode config, String server) throws RemoteException {
         JsonNode entries = config.path("auths");
-        Optional<RegistryCredentials> found = find(server, entries.path(server));
+        Optional<RegistryCredentials> found = parseEntry(server, entries.path(server));
         for (Map.Entry<String, JsonNode> entry : entries.properties()) {
             if (found.isEmpty() && host(entry.getKey()).equals(host(server))) {
-                found = find(entry.getKey(), entry.getValue());
+                found = parseEntry(entry.getKey(), entry.getValue());
             }
         }
         return found;
     }
 
-    private Optional<RegistryCredentials> find(String server, JsonNode entry) throws RemoteException {
+    private Optional<RegistryCredentials> parseEntry(String server, JsonNode entry) throws RemoteException {
         String token = entry.path("identitytoken").asString("");
         if (!token.isEmpty()) {
             return Optional.of(RegistryCredentials.ofToken(token));

@@ -77,7 +77,10 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
         return Optional.empty();
     }
 
-    /** Returns the only document with content. Empty documents after it, as a closing {@code ---} leaves, are ignored. */
+    /**
+     * Returns the root of the file's single document. Empty documents after it, such as the one that a trailing {@code
+     * ---} starts, are ignored.
+     */
     private YamlNode readRoot() {
         Optional<YamlNode> root = nextDocument().map(this::readNode);
         for (Optional<Event> next = nextDocument(); next.isPresent(); next = nextDocument()) {
@@ -104,7 +107,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
 
     @Override
     protected YamlNode key(ScalarEvent key, SourceRange range) {
-        return YamlNode.text(key.getValue(), range);
+        return YamlNode.stringScalar(key.getValue(), range);
     }
 
     @Override

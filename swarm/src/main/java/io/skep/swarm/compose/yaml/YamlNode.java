@@ -17,7 +17,7 @@ public sealed interface YamlNode {
     /** Returns the source location of the value. */
     SourceRange range();
 
-    /** Returns how the value is merged with that of earlier files. */
+    /** Returns how the value is merged with the value from earlier files. */
     MergeTag mergeTag();
 
     /** The merge behavior that a Compose tag selects. */
@@ -116,7 +116,7 @@ public sealed interface YamlNode {
     }
 
     /** Creates a string scalar at a location. */
-    static Scalar text(String text, SourceRange range) {
+    static Scalar stringScalar(String text, SourceRange range) {
         return new Scalar(text, Kind.TEXT, range);
     }
 

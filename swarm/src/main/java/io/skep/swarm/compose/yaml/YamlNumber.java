@@ -40,7 +40,7 @@ public record YamlNumber(BigDecimal value, boolean integer) {
                 : Optional.empty();
     }
 
-    /** Returns the text that Docker makes of the number where a string is expected. */
+    /** Returns the string to which Docker converts the number where a string is expected. */
     public String asDockerText() {
         int exponent = value.precision() - value.scale() - 1;
         if (integer || (exponent >= -4 && exponent < 6)) {

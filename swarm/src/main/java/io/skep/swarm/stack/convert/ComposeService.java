@@ -47,8 +47,8 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
     }
 
     /** Copies a key of the service that holds name-value pairs to a map attribute. */
-    void dictionary(String key, String attribute) {
-        definition.get(key).ifPresent(value -> draft.put(attribute, dictionary(value), key, location(key)));
+    void copyDictionary(String key, String attribute) {
+        definition.get(key).ifPresent(value -> draft.put(attribute, toMapValue(value), key, location(key)));
     }
 
     /** Returns the source location of a key of the service. */
@@ -80,8 +80,8 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
                 .add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
     }
 
-    /** Converts name-value pairs to a map value. A name without a value maps to an empty string. */
-    static Entries dictionary(YamlNode value) {
+    /** Converts name-value pairs to the value of a map attribute. A name without a value maps to an empty string. */
+    static Entries toMapValue(YamlNode value) {
         return Values.textEntries(toStringMap(value));
     }
 

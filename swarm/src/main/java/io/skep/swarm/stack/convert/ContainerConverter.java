@@ -34,7 +34,7 @@ final class ContainerConverter {
         service.copyScalar("isolation", "isolation");
         service.copyScalar("oom_score_adj", "oom_score_adj");
         service.copyStrings("group_add", "groups");
-        service.dictionary("sysctls", "sysctls");
+        service.copyDictionary("sysctls", "sysctls");
         convertCapabilities(service, "cap_add");
         convertCapabilities(service, "cap_drop");
         convertUlimits(service);

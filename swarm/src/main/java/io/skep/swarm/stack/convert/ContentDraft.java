@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Converts a secret or config of a Compose file to a {@code secret} or {@code config} block. A secret's content is read
- * only to detect changes; plans and states store where it comes from.
+ * only to detect changes. Plans and states store the source of the content instead of the content.
  *
  * @param path the definition's path in the file, for messages
  */
@@ -32,7 +32,7 @@ record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange
                 ComposeService.copyScalar(content, "driver", "driver", driver, "name");
                 content.get("driver_opts")
                         .ifPresent(options ->
-                                driver.put("options", ComposeService.dictionary(options), "driver_opts", location));
+                                driver.put("options", ComposeService.toMapValue(options), "driver_opts", location));
             });
             return true;
         }

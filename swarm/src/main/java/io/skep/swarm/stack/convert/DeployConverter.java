@@ -19,7 +19,8 @@ final class DeployConverter {
     };
 
     /**
-     * The platforms that nodes and images name identically. The v8 variant is dropped, because every 64-bit ARM is v8.
+     * Matches the platforms that have the same name on nodes and in images. The v8 variant is dropped, because every
+     * 64-bit ARM processor is v8.
      */
     private static final Pattern PLATFORM =
             Pattern.compile("((?:linux|windows)/(?:amd64|arm64|ppc64le|riscv64|s390x))(?:/v8)?");

@@ -71,8 +71,8 @@ final class FilesConverter {
     }
 
     /**
-     * Returns the spec's reference to the secret or config with this key. Reports an error and returns empty if the
-     * file does not define it.
+     * Returns the value by which a service refers to the secret or config with this key. Reports an error and returns
+     * empty if the Compose file does not define the key.
      */
     static Optional<Value> resolveReference(ComposeService service, String kind, String key, SourceRange location) {
         String section = kind + "s";

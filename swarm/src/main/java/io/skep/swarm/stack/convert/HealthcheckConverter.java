@@ -7,7 +7,10 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts {@code healthcheck}. A string test runs in a shell, and a missing test selects the image's own. */
+/**
+ * Converts {@code healthcheck}. A {@code test} that is a string runs in a shell. Without a {@code test}, the image's
+ * health check command is used.
+ */
 final class HealthcheckConverter {
 
     private HealthcheckConverter() {}

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts the labels of a service and its containers, and adds those by which {@code docker stack} recognizes its
- * services.
+ * Converts the labels of a service and its containers, and adds the labels that {@code docker stack} uses to recognize
+ * its services.
  */
 final class LabelsConverter {
 

@@ -31,6 +31,6 @@ final class LoggingConverter {
                 logging.keyRange("driver"));
         logging.get("options")
                 .ifPresent(options ->
-                        log.put("options", ComposeService.dictionary(options), "options", logging.keyRange("options")));
+                        log.put("options", ComposeService.toMapValue(options), "options", logging.keyRange("options")));
     }
 }

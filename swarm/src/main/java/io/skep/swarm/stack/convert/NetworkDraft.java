@@ -66,7 +66,7 @@ final class NetworkDraft {
                 .ifPresent(_ -> ComposeService.copyScalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
         ipam.get("options")
                 .ifPresent(options -> draft.put(
-                        "ipam_options", ComposeService.dictionary(options), "ipam.options", ipam.keyRange("options")));
+                        "ipam_options", ComposeService.toMapValue(options), "ipam.options", ipam.keyRange("options")));
         List<YamlNode> pools = ipam.get("config").map(YamlNode::items).orElse(List.of());
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {

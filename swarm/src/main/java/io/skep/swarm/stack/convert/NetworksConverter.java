@@ -54,7 +54,7 @@ final class NetworksConverter {
             settings.get("driver_opts")
                     .ifPresent(options -> network.put(
                             "options",
-                            ComposeService.dictionary(options),
+                            ComposeService.toMapValue(options),
                             "driver_opts",
                             settings.keyRange("driver_opts")));
         });

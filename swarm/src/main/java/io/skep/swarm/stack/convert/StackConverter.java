@@ -38,7 +38,8 @@ public final class StackConverter {
     /**
      * Returns the stack's resources.
      *
-     * @param wait how long a rollout may make no progress; empty for the default of services
+     * @param wait how long apply waits for a rollout that makes no progress; empty to use the default of the {@code
+     *     service} block
      */
     public List<Resource> convert(Optional<String> wait) {
         List<Resource> resources = new ArrayList<>();
@@ -70,7 +71,7 @@ public final class StackConverter {
     private Optional<Resource> convertNetwork(String key, Entry entry) {
         boolean declared = stack.findDefinition("networks", key).isPresent();
         if (!(entry.value() instanceof Mapping network)
-                || StackNames.external(network)
+                || StackNames.isExternal(network)
                 || !(declared || key.equals(ComposeMerger.DEFAULT_NETWORK))) {
             return Optional.empty();
         }
@@ -82,7 +83,7 @@ public final class StackConverter {
 
     private void convertContents(String section, ContentKind kind, List<Resource> resources) {
         stack.model().mapping(section).entries().forEach((key, entry) -> {
-            if (entry.value() instanceof Mapping content && !StackNames.external(content)) {
+            if (entry.value() instanceof Mapping content && !StackNames.isExternal(content)) {
                 BlockType block = ContentType.block(kind);
                 BlockDraft draft =
                         new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack.unsupportedKeys());

@@ -33,8 +33,8 @@ public record StackModel(
      * @param definition the definition in the file
      */
     Address address(String kind, String key, Mapping definition) {
-        return StackNames.external(definition)
-                ? StackNames.external(kind, key, definition)
+        return StackNames.isExternal(definition)
+                ? StackNames.externalAddress(kind, key, definition)
                 : names.address(kind, key, definition);
     }
 }

@@ -44,11 +44,11 @@ public final class UnsupportedKeys {
      * Reports the unsupported keys of a mapping.
      *
      * @param path the mapping's path in the file
-     * @param reason the explanation for each unsupported key
+     * @param reasonsByKey the explanation for each unsupported key
      */
-    void report(String path, Mapping mapping, Map<String, String> reason) {
+    void report(String path, Mapping mapping, Map<String, String> reasonsByKey) {
         mapping.entries().forEach((key, entry) -> {
-            String explanation = reason.get(key);
+            String explanation = reasonsByKey.get(key);
             if (explanation != null && hasEffect(entry.value())) {
                 report(path + "." + key, explanation, entry.keyRange());
             }

@@ -21,7 +21,7 @@ final class VolumesConverter {
     private static final String RELABEL_UNSUPPORTED =
             "A swarm does not relabel files for SELinux. Label them on the nodes.";
     private static final String CONSISTENCY_UNSUPPORTED =
-            "A swarm does not keep this setting, which has no effect on Linux.";
+            "A swarm does not support mount consistency options, and they have no effect on Linux. Remove the option.";
     private static final String IMAGE_UNSUPPORTED =
             "A swarm does not mount images. Build the files into the service's image.";
 
@@ -107,7 +107,7 @@ final class VolumesConverter {
                     settings.get("labels")
                             .ifPresent(labels -> optionsDraft.add(
                                     "labels",
-                                    ComposeService.dictionary(labels),
+                                    ComposeService.toMapValue(labels),
                                     "labels",
                                     settings.keyRange("labels")));
                 }));
@@ -189,9 +189,9 @@ final class VolumesConverter {
 
     private static void convertNamedVolume(
             StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange location) {
-        boolean external = StackNames.external(declared);
+        boolean external = StackNames.isExternal(declared);
         String name = external
-                ? StackNames.external("volume", key, declared).name()
+                ? StackNames.externalAddress("volume", key, declared).name()
                 : declared.text("name").orElse(stack.names().name(key));
         mount.put("source", Values.text(name), "source", location);
         if (external) {
@@ -202,7 +202,7 @@ final class VolumesConverter {
             ComposeService.copyScalars(declared, volume, "driver");
             declared.get("driver_opts").ifPresent(options -> {
                 volume.put(
-                        "options", ComposeService.dictionary(options), "driver_opts", declared.keyRange("driver_opts"));
+                        "options", ComposeService.toMapValue(options), "driver_opts", declared.keyRange("driver_opts"));
                 if (declared.text("driver").isEmpty()) {
                     volume.put("driver", Values.text("local"), "driver", declared.keyRange("driver_opts"));
                 }
