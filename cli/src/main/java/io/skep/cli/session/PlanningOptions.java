@@ -38,7 +38,7 @@ public final class PlanningOptions {
     @Option(
             names = "--exclude",
             paramLabel = "ADDRESS",
-            description = "Leave out this resource and all that depend on it; * is a wildcard. Repeatable.")
+            description = "Exclude this resource and its dependents; * is a wildcard. Repeatable.")
     private final List<String> excludes = new ArrayList<>();
 
     @Option(
@@ -61,7 +61,7 @@ public final class PlanningOptions {
             defaultValue = "true",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description = "Whether to read the real resources before planning; false trusts the state.")
+            description = "Whether to refresh resources before planning; false uses the state as is.")
     private boolean refresh;
 
     @Option(

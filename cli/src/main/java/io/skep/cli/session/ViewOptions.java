@@ -16,7 +16,7 @@ public final class ViewOptions {
         @Option(names = "--tree", description = "Show one line for each change, below the resource that it depends on.")
         private boolean tree;
 
-        @Option(names = "--summary", description = "Show counts by kind, and what is destroyed.")
+        @Option(names = "--summary", description = "Show change counts by resource type, and list the resources to destroy.")
         private boolean summary;
     }
 

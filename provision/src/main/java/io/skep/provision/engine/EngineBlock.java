@@ -48,7 +48,7 @@ public final class EngineBlock implements BlockType {
                     new Type.OneOf(List.of("ec", "rsa")),
                     "The type of the engine's key. Default: \"ec\"."),
             optional(
-                    EngineSpec.VALID, new Type.Duration(), "The validity of the next certificate. Default: \"8760h\"."),
+                    EngineSpec.VALID, new Type.Duration(), "The validity period of new server certificates. Default: \"8760h\"."),
             optional(
                     EngineSpec.PEER,
                     new Type.Bool(),
@@ -67,11 +67,11 @@ public final class EngineBlock implements BlockType {
                     optional(
                             EngineSpec.ON_FAILURE,
                             new Type.OneOf(List.of("stop", EngineSpec.ROLLBACK)),
-                            "What to do if a new version does not work: \"rollback\" reinstalls the previous one."),
+                            "The action to take if an engine upgrade fails: \"rollback\" reinstalls the previous one."),
                     optional(
                             EngineSpec.ON_DESTROY,
                             new Type.OneOf(List.of("keep", EngineSpec.UNINSTALL)),
-                            "Whether to uninstall the engine when it is removed from a host that stays. Default: \"keep\"."),
+                            "Whether to uninstall the engine when it is destroyed but its host is kept. Default: \"keep\"."),
                     optional(
                             EngineSpec.PATCH_LEVEL,
                             new Type.Text(),
@@ -79,7 +79,7 @@ public final class EngineBlock implements BlockType {
                     optional(
                             EngineSpec.REBOOT,
                             new Type.OneOf(List.of("needed", "always", "never")),
-                            "Whether to reboot after those upgrades. Default: \"needed\"."),
+                            "Whether to reboot after a patch_level upgrade. Default: \"needed\"."),
                     optional("storage_driver", new Type.Text(), "The storage driver, such as \"overlay2\"."),
                     optional("storage_opts", STRING_LIST, "Options of the storage driver, each \"name=value\"."),
                     optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
@@ -123,7 +123,7 @@ public final class EngineBlock implements BlockType {
             .withBlock(EngineSpec.TLS, false, false, TLS);
 
     private static final Attribute PROFILE = optional(
-            EngineSpec.PROFILE, new Type.Anything(), "A profile, engine.NAME, that supplies the fields not set here.");
+            EngineSpec.PROFILE, new Type.Anything(), "An engine profile (engine.NAME) that provides defaults for unset fields.");
 
     private static final Attribute RUNNING =
             Attribute.defaulted(EngineSpec.RUNNING, new Type.Bool(), EngineSpec.TRUE, "Whether the engine is running.");

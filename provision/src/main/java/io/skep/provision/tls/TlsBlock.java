@@ -54,7 +54,7 @@ public final class TlsBlock implements BlockType {
                     optional(
                             AuthoritySpec.VALID,
                             new Type.Duration(),
-                            "The validity of a generated CA. Default: \"87600h\"."),
+                            "The validity period of a generated CA. Default: \"87600h\"."),
                     optional(
                             AuthoritySpec.OVERLAP,
                             new Type.Duration(),
@@ -66,7 +66,7 @@ public final class TlsBlock implements BlockType {
                     optional(
                             CLIENTS_VALID,
                             new Type.Duration(),
-                            "The validity of client certificates. Default: \"8760h\"."))
+                            "The validity period of client certificates. Default: \"8760h\"."))
             .withBlock(AuthoritySpec.CA, false, false, CA_SCHEMA)
             .withBlock(ROTATE, false, false, ROTATE_SCHEMA);
 

@@ -31,12 +31,12 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
     static final List<SwarmSetting> ALL = List.of(
             number(
                     "task_history_limit",
-                    "How many old tasks the swarm keeps for each slot.",
+                    "The task history retention limit: old tasks to keep per replica.",
                     "Orchestration",
                     "TaskHistoryRetentionLimit",
                     5),
             new SwarmSetting(
-                    optional("dispatcher_heartbeat", DURATION, "How often nodes report to the managers."),
+                    optional("dispatcher_heartbeat", DURATION, "How often nodes send a heartbeat to the managers."),
                     "Dispatcher",
                     "HeartbeatPeriod",
                     Values.text("5s")),
@@ -45,28 +45,28 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
                     "CAConfig",
                     "NodeCertExpiry",
                     Values.text("2160h")),
-            number("snapshot_interval", "Log entries between two Raft snapshots.", "Raft", "SnapshotInterval", 10_000),
+            number("snapshot_interval", "The number of log entries between Raft snapshots.", "Raft", "SnapshotInterval", 10_000),
             number(
                     "max_snapshots",
-                    "How many Raft snapshots are kept beside the newest.",
+                    "The number of Raft snapshots to retain in addition to the current one.",
                     "Raft",
                     "KeepOldSnapshots",
                     0),
             number(
                     "log_entries_for_slow_followers",
-                    "Log entries that are kept after a snapshot for managers that lag behind.",
+                    "The number of Raft log entries to keep after a snapshot so that slow followers can catch up.",
                     "Raft",
                     "LogEntriesForSlowFollowers",
                     500),
             number(
                     "heartbeat_tick",
-                    "Ticks (seconds) between two signs of life of the leader.",
+                    "The interval between the Raft leader's heartbeats, in ticks (seconds).",
                     "Raft",
                     "HeartbeatTick",
                     1),
             number(
                     "election_tick",
-                    "Ticks without one after which another leader is elected.",
+                    "The number of ticks (seconds) without a Raft heartbeat before a new leader election starts.",
                     "Raft",
                     "ElectionTick",
                     10),
@@ -74,7 +74,7 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
                     optional(
                             Autolock.SETTING,
                             new Type.Bool(),
-                            "Whether a manager needs the unlock key after a restart. Apply unlocks it."),
+                            "Whether managers require the unlock key after a restart. skep apply unlocks them."),
                     "EncryptionConfig",
                     "AutoLockManagers",
                     Values.bool(false)));

@@ -47,13 +47,13 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
             optional(
                     "canary",
                     new Type.ListOf(new Type.Text(), true),
-                    "Hosts to upgrade first, one at a time, by name or address. If one fails, no other host is touched."),
+                    "Names or addresses of hosts to upgrade first, one at a time. If one fails, the upgrade stops."),
             defaulted(
                     "surge",
                     new Type.OneOf(List.of(START_FIRST, ALL, NONE)),
                     Values.text(START_FIRST),
                     "Which services start extra tasks before a drain: those with the update order start-first, all, or none."),
-            optional("observe", new Type.Duration(), "How long to watch an upgraded node before the next is drained."));
+            optional("observe", new Type.Duration(), "How long to monitor an upgraded node before draining the next one."));
 
     public UpgradePolicy {
         canary = List.copyOf(canary);

@@ -30,7 +30,7 @@ final class ConfigNetworkSchema {
                     optional(
                             HOSTS,
                             new Type.ListOf(new Type.Reference("host"), false),
-                            "The hosts that get this network. Default: every node."),
+                            "The hosts on which to create this network. Default: every node."),
                     optional(
                                     NAME,
                                     TEXT,

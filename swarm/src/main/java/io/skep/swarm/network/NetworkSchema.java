@@ -18,8 +18,8 @@ final class NetworkSchema {
 
     private static final Type TEXT = new Type.Text();
     private static final Type OPTIONS = new Type.MapOf(TEXT, true);
-    static final String GATEWAY_DESCRIPTION = "The address of its gateway.";
-    static final String IP_RANGE_DESCRIPTION = "The part of the subnet that tasks get addresses from.";
+    static final String GATEWAY_DESCRIPTION = "The gateway address of the subnet.";
+    static final String IP_RANGE_DESCRIPTION = "The range within the subnet from which container IPs are allocated.";
 
     static final Schema POOL = Schema.of(
             required("subnet", TEXT, "The subnet, such as 10.7.0.0/24.").replacing(),
@@ -34,17 +34,17 @@ final class NetworkSchema {
                     optional("ip_range", TEXT, IP_RANGE_DESCRIPTION).replacing(),
                     optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
-                    replacingWithDefault("ipam_options", OPTIONS, Entries.NONE, "Options of that driver."),
-                    replacingWithDefault("options", OPTIONS, Entries.NONE, "Options of the driver."),
+                    replacingWithDefault("ipam_options", OPTIONS, Entries.NONE, "Options of the IPAM driver."),
+                    replacingWithDefault("options", OPTIONS, Entries.NONE, "Options of the network driver."),
                     optional("mtu", new Type.Number(true), "The MTU in bytes.").replacing(),
-                    flag("attachable", "Whether plain containers may join it."),
-                    flag("internal", "Whether it has no way out."),
+                    flag("attachable", "Whether standalone containers can attach to the network."),
+                    flag("internal", "Whether to restrict external access to the network."),
                     flag("encrypted", "Whether traffic between nodes is encrypted."),
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     optional(
                                     "ingress",
                                     new Type.Bool(),
-                                    "Whether this is the swarm's one ingress network, for the routing mesh.")
+                                    "Whether this is the ingress (routing mesh) network. A swarm has only one.")
                             .replacing(),
                     optional(
                                     "config_from",

@@ -56,12 +56,12 @@ public final class NodeType implements ResourceType {
 
     /** The schema of a host's {@code swarm} block. */
     public static final Schema BLOCK_SCHEMA = Schema.of(
-            required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "Manager or worker."),
+            required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "The node's role in the swarm."),
             defaulted(
                     "labels",
                     new Type.MapOf(new Type.Text(), true),
                     Entries.NONE,
-                    "Labels of the node, for constraints."),
+                    "Node labels, for use in placement constraints."),
             defaulted(
                     "availability",
                     new Type.OneOf(List.of("active", "pause", "drain")),
@@ -75,13 +75,13 @@ public final class NodeType implements ResourceType {
             optional(
                             "listen_addr",
                             new Type.Text(),
-                            "The address on which a manager listens: like advertise_addr, with a port, such as eth1:2377.")
+                            "A manager's listen address, in the format of advertise_addr plus a port, such as eth1:2377.")
                     .replacing(),
             optional(
                     NodeDocument.EXCLUSIVE,
                     new Type.Bool(),
                     "Whether to remove node labels that the topology does not set."),
-            optional("data_path_addr", new Type.Text(), "The address for overlay traffic, given like advertise_addr.")
+            optional("data_path_addr", new Type.Text(), "The address for overlay (data path) traffic, in the format of advertise_addr.")
                     .replacing());
 
     private static final Schema SCHEMA = Schema.of(
@@ -89,7 +89,7 @@ public final class NodeType implements ResourceType {
                                     NodeDocument.JOINED,
                                     new Type.Bool(),
                                     Values.bool(true),
-                                    "Whether the host and the swarm agree that it is this node.")
+                                    "Whether both the host's engine and the managers report this node as a member.")
                             .replacing(),
                     optional(NodeDocument.LOCKED, new Type.Bool(), "Whether the manager is locked."),
                     optional(

@@ -18,7 +18,7 @@ final class ContentSchema {
             optional("base64", TEXT, "The content in base64, for binary data.").replacing(),
             optional("template", TEXT, "The template driver that renders the content for each task: golang.")
                     .replacing(),
-            defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the object."));
+            defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the secret or config."));
 
     private static final Schema SECRET = CONFIG.withAttributes(List.of(optional(
                             UNKNOWN,

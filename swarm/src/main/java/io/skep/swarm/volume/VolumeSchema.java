@@ -72,9 +72,9 @@ final class VolumeSchema {
                                     "secrets",
                                     MAP,
                                     Entries.NONE,
-                                    "Swarm secrets to pass to the plugin, by the plugin's keys.")
+                                    "Swarm secrets to pass to the CSI plugin, as a map from key to secret.")
                             .replacing(),
-                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the object.")
+                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the volume.")
                             .replacing())
             .withBlock("access", false, false, ACCESS)
             .withBlock("capacity", false, false, CAPACITY)

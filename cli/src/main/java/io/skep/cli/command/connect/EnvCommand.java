@@ -37,7 +37,7 @@ public final class EnvCommand implements Callable<Integer> {
     @Option(
             names = "--shell",
             paramLabel = "SHELL",
-            description = "The syntax: sh, fish, powershell, cmd, tcsh or emacs. Default: that of $SHELL.")
+            description = "The target shell: sh, fish, powershell, cmd, tcsh or emacs. Default: detected from $SHELL.")
     private @Nullable String shell;
 
     @Option(

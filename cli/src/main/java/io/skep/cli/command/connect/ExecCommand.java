@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         name = "exec",
         description = {
             "Run a command on hosts, or in a service's container.",
-            "On hosts it runs as root, on several at once, without a shell: use -- sh -c '...' for one. Exits with 1 if it fails anywhere or a host is unreachable."
+            "On hosts, the command runs as root, in parallel and without a shell. To use a shell, pass -- sh -c '...'. Exits with 1 if it fails anywhere or a host is unreachable."
         },
         footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
 public final class ExecCommand implements Callable<Integer> {

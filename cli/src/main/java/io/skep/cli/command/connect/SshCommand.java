@@ -42,7 +42,7 @@ public final class SshCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
     private String host = "";
 
-    @Parameters(index = "1..*", paramLabel = "WORD", description = "A command to run, after --. Default: open a shell.")
+    @Parameters(index = "1..*", paramLabel = "COMMAND", description = "A command to run, after --. Default: open a shell.")
     private final List<String> remoteCommand = new ArrayList<>();
 
     @Mixin

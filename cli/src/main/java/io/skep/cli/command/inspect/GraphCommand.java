@@ -25,7 +25,7 @@ import picocli.CommandLine.ParentCommand;
 /** Prints the dependency graph of a topology or a saved plan. Contacts no host. */
 @Command(
         name = "graph",
-        description = "Draw the dependencies of resources or of a plan's steps.",
+        description = "Print the dependency graph of resources or plan steps.",
         footer = {"  skep graph -type=svg", "  skep graph -plan=next.plan"})
 public final class GraphCommand implements Callable<Integer> {
     @ParentCommand
@@ -50,7 +50,7 @@ public final class GraphCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Format type;
 
-    @Option(names = "--plan", paramLabel = "FILE", description = "Draw the steps of a saved plan.")
+    @Option(names = "--plan", paramLabel = "FILE", description = "Graph the steps of a saved plan.")
     private @Nullable Path plan;
 
     @Override

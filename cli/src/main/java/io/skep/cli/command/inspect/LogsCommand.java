@@ -47,7 +47,7 @@ public final class LogsCommand implements Callable<Integer> {
 
     @Option(
             names = "--since",
-            paramLabel = "MOMENT",
+            paramLabel = "TIME",
             description = "Show only lines since a duration ago (10m, 1h30m, 2d) or a time (2026-01-31T12:00:00Z).")
     private @Nullable String since;
 

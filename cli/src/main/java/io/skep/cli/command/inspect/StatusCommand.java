@@ -36,7 +36,7 @@ import picocli.CommandLine.Mixin;
         name = "status",
         description = {
             "Show the health of hosts, nodes and services.",
-            "Also shows the quorum margin, address use, certificate expiry and drift. Takes no lock and changes nothing."
+            "Also shows manager fault tolerance, IP address usage, certificate expiry and drift. Takes no lock and changes nothing."
         },
         footer = "  skep status")
 public final class StatusCommand implements Callable<Integer> {

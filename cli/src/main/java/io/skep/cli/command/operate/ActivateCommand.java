@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "activate",
         description = {
-            "Let drained hosts receive tasks again.",
+            "Make drained hosts available for scheduling again.",
             "Running tasks do not move back: use skep rebalance for that."
         },
         footer = "  skep activate worker-1")

@@ -16,7 +16,7 @@ final class PowerOptions {
     @Parameters(arity = "0..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hostNames = new ArrayList<>();
 
-    @Option(names = "--all", description = "Every host in the state.")
+    @Option(names = "--all", description = "Select every host in the state.")
     private boolean all;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval.")

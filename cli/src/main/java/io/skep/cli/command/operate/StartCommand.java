@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 /** Powers on stopped hosts. */
 @Command(
         name = "start",
-        description = "Power on stopped hosts and let them receive tasks.",
+        description = "Power on stopped hosts and activate their nodes.",
         footer = "  skep start -all")
 public final class StartCommand implements Callable<Integer> {
     @Mixin

@@ -22,12 +22,12 @@ public final class StopCommand implements Callable<Integer> {
     @Mixin
     private final PowerOptions power = new PowerOptions();
 
-    @Option(names = "--kill", description = "Cut the power instead of shutting down (lab, qemu, virtualbox).")
+    @Option(names = "--kill", description = "Force a power-off instead of a graceful shutdown (lab, qemu, virtualbox).")
     private boolean kill;
 
     @Option(
             names = "--save",
-            description = "Save the memory too, so that the hosts resume where they were (virtualbox).")
+            description = "Suspend the hosts: save their memory so that they resume on start (virtualbox).")
     private boolean save;
 
     @Override

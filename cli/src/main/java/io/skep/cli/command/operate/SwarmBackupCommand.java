@@ -48,7 +48,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--without-majority",
-            description = "Proceed even if the swarm loses quorum meanwhile, as it does with a single manager.")
+            description = "Proceed even if the swarm loses quorum during the backup, as a single-manager swarm does.")
     private boolean allowQuorumLoss;
 
     @Override

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Continue with one manager after quorum is lost for good.",
+            "Recover from permanent quorum loss, using one manager.",
             "Without -disaster, only shows what it would do."
         },
         footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
@@ -39,7 +39,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--disaster",
-            description = "Confirm that the other managers are lost for good, with any changes that only they had.")
+            description = "Confirm that the other managers are permanently lost, along with any unreplicated changes.")
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")

@@ -44,12 +44,12 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "NAME",
             required = true,
-            description = "The host that becomes the only manager. Its engine must be running and in no swarm.")
+            description = "The host that becomes the only manager. Its engine must be running and not in a swarm.")
     private @Nullable String host;
 
     @Option(
             names = "--disaster",
-            description = "Confirm that the old swarm is lost, and that its remaining nodes must not continue it.")
+            description = "Confirm that the old swarm is lost and that its remaining nodes must not keep running it.")
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParentCommand;
         name = "force-unlock",
         description = {
             "Release a stale lock on the state.",
-            "If the run that held the lock is still alive, it can no longer write to the state."
+            "If the process that held the lock is still running, it can no longer write to the state."
         },
         footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
 public final class ForceUnlockCommand implements Callable<Integer> {

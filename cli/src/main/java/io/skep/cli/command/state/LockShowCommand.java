@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** Shows who holds the state lock, without waiting for it. */
 @Command(
         name = "show",
-        description = "Show who holds the lock, and whether that run is alive.",
+        description = "Show the lock holder and whether it is still running.",
         footer = "  skep lock show -json")
 public final class LockShowCommand implements Callable<Integer> {
     @Spec

@@ -37,7 +37,7 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(
             names = "--generation",
             paramLabel = "N",
-            description = "Return to this generation, as listed by skep state generations.")
+            description = "Restore this generation, as listed by skep state generations.")
     private @Nullable Long generation;
 
     @Option(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
         name = "generations",
         description = {
             "List the stored generations of the state, newest last.",
-            "skep recover -generation returns to one."
+            "To restore one, run skep recover -generation=N."
         },
         footer = "  skep state generations")
 public final class StateGenerationsCommand implements Callable<Integer> {

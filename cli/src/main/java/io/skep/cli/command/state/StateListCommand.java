@@ -25,7 +25,7 @@ public final class StateListCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "ADDRESS",
-            description = "List only a kind, the instances of kind.name, the contents of module.name, or one address.")
+            description = "Filter by resource type (host), resource (host.web), module (module.app) or instance address.")
     private final List<String> filters = new ArrayList<>();
 
     @Override

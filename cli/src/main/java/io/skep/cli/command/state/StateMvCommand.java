@@ -33,11 +33,11 @@ public final class StateMvCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "FROM",
-            description = "An address, kind.name for all its instances, or module.name for all its resources.")
+            description = "The address of an instance, a resource (all its instances) or a module (all its resources).")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The new address; kind.name if all instances move.")
+    @Parameters(index = "1", paramLabel = "TO", description = "The destination address. Omit the index when moving all instances.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String to;
 

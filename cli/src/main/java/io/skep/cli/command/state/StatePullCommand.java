@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "pull",
         description = {
             "Print the state as a JSON document.",
-            "skep state push reads this format. Sensitive values appear only as salted digests, and generated keys only encrypted."
+            "skep state push reads this format. Sensitive values appear only as salted hashes, and generated keys are encrypted."
         },
         footer = "  skep state pull")
 public final class StatePullCommand implements Callable<Integer> {

@@ -33,11 +33,11 @@ public final class StatePushCommand implements Callable<Integer> {
     @Mixin
     private final LockOptions lock = new LockOptions();
 
-    @Parameters(paramLabel = "FILE", description = "The document; - reads it from standard input.")
+    @Parameters(paramLabel = "FILE", description = "The state file, or - for standard input.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String file;
 
-    @Option(names = "--force", description = "Accept a document with another lineage or an older serial.")
+    @Option(names = "--force", description = "Push even if the lineage differs or the serial is older.")
     private boolean force;
 
     @Override

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "rekey",
         description = {
-            "Encrypt the state again with the current key.",
+            "Re-encrypt the state with the current key.",
             "Run it after changing the key, or after turning encryption on. Covers all generations."
         },
         footer = "  skep state rekey")

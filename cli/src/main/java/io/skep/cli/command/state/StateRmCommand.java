@@ -31,7 +31,7 @@ public final class StateRmCommand implements Callable<Integer> {
     @Mixin
     private final LockOptions lock = new LockOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "ADDRESS", description = "An address, or kind.name for all its instances.")
+    @Parameters(arity = "1..*", paramLabel = "ADDRESS", description = "The address of an instance, or of a resource to remove all its instances.")
     private final List<String> addresses = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Only show what would be removed.")

@@ -24,7 +24,7 @@ public final class StateShowCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "ADDRESS", description = "Such as host.web or host.worker[\"a\"].")
+    @Parameters(paramLabel = "ADDRESS", description = "A resource address, such as host.web or host.worker[\"a\"].")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String address;
 

@@ -91,7 +91,7 @@ public final class WorkspaceCommand implements Callable<Integer> {
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(
                             names = "--force",
-                            description = "Delete it even if it has resources. They keep running, unmanaged.")
+                            description = "Delete the workspace even if it has resources. They keep running, unmanaged.")
                     boolean force,
             @Mixin LockOptions lock,
             @Mixin VariableOptions variables)

@@ -34,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "bundle",
         description = {
-            "Pack an engine and images for hosts with no network.",
+            "Bundle an engine and images for air-gapped hosts.",
             "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."
         },
         footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")

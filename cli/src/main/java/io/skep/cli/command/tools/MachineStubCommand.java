@@ -13,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
  */
 @Command(
         name = "machine",
-        description = "Run docker-machine commands on a separate machine store.",
+        description = "Run docker-machine commands, independent of any topology.",
         footer = "  skep machine ls")
 public final class MachineStubCommand implements Callable<Integer> {
     @ParentCommand

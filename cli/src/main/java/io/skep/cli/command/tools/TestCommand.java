@@ -26,8 +26,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "test",
         description = {
-            "Run *.skeptest.hcl files on a simulated fleet.",
-            "No real host is touched, whichever drivers the topology names. Exits with 1 if a test fails."
+            "Run *.skeptest.hcl files against simulated hosts.",
+            "Tests never use real hosts, regardless of the topology's drivers. Exits with 1 if a test fails."
         },
         footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
 public final class TestCommand implements Callable<Integer> {

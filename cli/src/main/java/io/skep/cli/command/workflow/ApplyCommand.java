@@ -29,7 +29,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--auto-approve",
-            description = "Skip approval of the plan, and of what it needs installed on this machine.")
+            description = "Skip interactive approval of the plan and of installing its local prerequisites.")
     private boolean autoApprove;
 
     @Option(names = "--destroy", description = "Destroy everything; the same as skep destroy.")
@@ -37,7 +37,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--skip-preflight",
-            description = "Skip the checks of hosts, engines and the swarm that run before the first step.")
+            description = "Skip the preflight checks of hosts, engines and the swarm.")
     private boolean skipPreflight;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan, which is applied without asking.")

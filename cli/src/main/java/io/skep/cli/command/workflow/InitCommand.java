@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         description = {
-            "Write a topology, from an example or for existing hosts.",
+            "Create a topology from an example or for existing hosts.",
             "Unlike Terraform, skep needs no init before plan. It connects to no host and overwrites no file. An example adds its patterns to .gitignore."
         },
         footer = {

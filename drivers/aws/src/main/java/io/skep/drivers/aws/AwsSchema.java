@@ -67,7 +67,7 @@ final class AwsSchema {
                 optional(
                                 "image_owner",
                                 new Type.Text(),
-                                "The account whose images the pattern matches. Default: Debian's, 136693071363.")
+                                "The AWS account that owns the AMIs to search. Default: Debian's, 136693071363.")
                         .replacing(),
                 optional("instance_profile", new Type.Text(), "IAM instance profile, by name or ARN.")
                         .replacing(),
@@ -84,7 +84,7 @@ final class AwsSchema {
                                 "user",
                                 new Type.Text(),
                                 Values.text(DEFAULT_USER),
-                                "The SSH user; created if the image lacks it.")
+                                "The SSH user. Created if it does not exist in the image.")
                         .replacing(),
                 optional(
                         "user_data",
@@ -163,7 +163,7 @@ final class AwsSchema {
                         "reached_by",
                         new Type.OneOf(List.of("public", "private")),
                         "Which address skep connects to. Default: the public one, unless there is none or a jump host is set."),
-                optional("key", new Type.Text(), "Private key file. Default: a key that skep generates."));
+                optional("key", new Type.Text(), "The SSH private key file. Default: a key that skep generates."));
     }
 
     private static Schema jumpSchema() {
@@ -172,7 +172,7 @@ final class AwsSchema {
                 optional("address", new Type.Text(), "Name or IP address of a jump host outside the topology."),
                 defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
                 optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user."),
-                optional("key", new Type.Text(), "Private key file. Default: the host's."),
+                optional("key", new Type.Text(), "The SSH private key file for the jump host. Default: the host's key."),
                 optional(
                         "host_key",
                         new Type.Text(),

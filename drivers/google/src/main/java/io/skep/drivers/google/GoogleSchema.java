@@ -60,9 +60,9 @@ final class GoogleSchema {
                             .replacing(),
                     optional("subnetwork", TEXT, "The subnetwork's name in the zone's region, or its path.")
                             .replacing(),
-                    optional("private_only", BOOL, "Whether to omit the external address.")
+                    optional("private_only", BOOL, "Whether to create the instance without an external IP.")
                             .replacing(),
-                    optional("external_address", TEXT, "A reserved external address.")
+                    optional("external_address", TEXT, "A reserved static external IP address.")
                             .replacing(),
                     optional(
                             "reach_privately",

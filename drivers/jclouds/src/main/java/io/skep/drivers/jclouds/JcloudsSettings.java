@@ -30,7 +30,7 @@ record JcloudsSettings(Entries values) {
                             new Type.Text(),
                             "URL of the cloud's API. Default: the provider's endpoint, or its environment variable.")
                     .replacing(),
-            optional("region", new Type.Text(), "Region or zone. Default: the cloud's first.")
+            optional("region", new Type.Text(), "Region or zone. Default: the first one that the provider lists.")
                     .replacing(),
             required("image", new Type.Text(), "The image's ID, name, or a name pattern such as \"debian-13*\".")
                     .replacing(),
@@ -49,7 +49,7 @@ record JcloudsSettings(Entries values) {
                             "user",
                             new Type.Text(),
                             Values.text(DEFAULT_USER),
-                            "The SSH user; created if the image lacks it.")
+                            "The SSH user. Created if it does not exist in the image.")
                     .replacing(),
             optional(
                     "user_data",

@@ -41,7 +41,7 @@ final class ContainerFields {
                     ScalarCodec.MAP),
             field(optional("user", TEXT, "The user that the container runs as."), "User", ScalarCodec.TEXT),
             field(
-                    defaulted("groups", ORDERED_LIST, EMPTY_LIST, "Supplementary groups of that user."),
+                    defaulted("groups", ORDERED_LIST, EMPTY_LIST, "Supplementary groups of the container's user."),
                     "Groups",
                     ScalarCodec.TEXTS),
             field(optional("workdir", TEXT, "The working directory."), "Dir", ScalarCodec.TEXT),
@@ -61,7 +61,7 @@ final class ContainerFields {
                     optional("stop_signal", TEXT, "The signal that stops the container. Default: SIGTERM."),
                     "StopSignal",
                     ScalarCodec.TEXT),
-            field(optional("tty", BOOLEAN, "Whether to allocate a terminal."), "TTY", ScalarCodec.BOOLEAN),
+            field(optional("tty", BOOLEAN, "Whether to allocate a pseudo-TTY."), "TTY", ScalarCodec.BOOLEAN),
             field(optional("stdin", BOOLEAN, "Whether to keep standard input open."), "OpenStdin", ScalarCodec.BOOLEAN),
             field(
                     optional("init", BOOLEAN, "Whether to run an init process that reaps zombies."),
@@ -147,7 +147,7 @@ final class ContainerFields {
                     ScalarCodec.TEXT),
             field(
                     "privileges.seccomp",
-                    optional("profile", TEXT, "The seccomp profile for the mode custom, as JSON.")
+                    optional("profile", TEXT, "The seccomp profile as JSON, if mode is custom.")
                             .since("1.44"),
                     "Privileges/Seccomp/Profile",
                     ScalarCodec.BASE64),

@@ -53,7 +53,7 @@ final class MountFields {
                     ScalarCodec.TEXT),
             field(
                     "bind",
-                    optional("non_recursive", BOOLEAN, "Whether to leave out submounts.")
+                    optional("non_recursive", BOOLEAN, "Whether to exclude submounts from the bind mount.")
                             .since("1.41"),
                     "BindOptions/NonRecursive",
                     ScalarCodec.BOOLEAN),
@@ -62,7 +62,7 @@ final class MountFields {
                     optional(
                             "no_copy",
                             BOOLEAN,
-                            "Whether a new volume stays empty instead of receiving the image's files."),
+                            "Whether to disable copying the image's files into a new volume."),
                     "VolumeOptions/NoCopy",
                     ScalarCodec.BOOLEAN),
             field(
@@ -77,7 +77,7 @@ final class MountFields {
                     ScalarCodec.TEXT),
             field(
                     "volume",
-                    defaulted("options", MAP, Entries.NONE, "The driver's options."),
+                    defaulted("options", MAP, Entries.NONE, "Options of the volume driver."),
                     "VolumeOptions/DriverConfig/Options",
                     ScalarCodec.MAP),
             field(

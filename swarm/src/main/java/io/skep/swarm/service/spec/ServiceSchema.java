@@ -41,7 +41,7 @@ public final class ServiceSchema {
                     "mode",
                     oneOf("ingress", "host"),
                     Values.text("ingress"),
-                    "ingress publishes on every node through the routing mesh; host only on nodes with a task."));
+                    "The publish mode: on every node via the routing mesh (ingress), or only where a task runs (host)."));
 
     private static final Type MODE = new Type.Form("[0-7]{3,4}", "octal digits such as \"0440\"");
 
@@ -56,14 +56,14 @@ public final class ServiceSchema {
 
     private static final Schema HEALTH = Schema.of(
             required("command", TEXTS, "The health check's command. Its first element may be CMD-SHELL or NONE."),
-            optional("interval", DURATION, "The time between two checks."),
-            optional("timeout", DURATION, "The time one check may take."),
+            optional("interval", DURATION, "The time between health checks."),
+            optional("timeout", DURATION, "The maximum time that one health check may run."),
             optional("retries", INTEGER, "How many consecutive failures make the task unhealthy."),
             optional("start_period", DURATION, "The start-up time during which failures do not count."));
 
     private static final Schema RESTART = Schema.of(
-            defaulted("condition", oneOf("any", "on-failure", "none"), Values.text("any"), "When a task is replaced."),
-            optional("delay", DURATION, "The delay before a task is replaced."),
+            defaulted("condition", oneOf("any", "on-failure", "none"), Values.text("any"), "The condition under which a task is restarted."),
+            optional("delay", DURATION, "The delay between restart attempts."),
             optional("max_attempts", INTEGER, "The maximum number of restarts."),
             optional("window", DURATION, "The period within which max_attempts is counted."));
 
@@ -88,9 +88,9 @@ public final class ServiceSchema {
                                     "mode",
                                     oneOf("replicated", "global", "replicated-job", "global-job"),
                                     Values.text("replicated"),
-                                    "replicated runs a number of tasks, and global one per node. The job modes run tasks to completion.")
+                                    "The service mode: a fixed number of tasks (replicated) or one per node (global). Jobs run to completion.")
                             .replacing(),
-                    defaulted("replicas", INTEGER, Values.number(1), "How many tasks a replicated service has."),
+                    defaulted("replicas", INTEGER, Values.number(1), "The number of tasks of a replicated service."),
                     optional("max_concurrent", INTEGER, "How many tasks of a replicated job run at once. Default: 1.")
                             .since("1.41"),
                     defaulted(
@@ -151,7 +151,7 @@ public final class ServiceSchema {
     private static Schema rollout(String... actions) {
         List<Attribute> attributes = List.of(
                 defaulted("parallelism", INTEGER, Values.number(1), "How many tasks to update at once; 0 for all."),
-                defaulted("delay", DURATION, Values.text("0s"), "The delay between groups of tasks."),
+                defaulted("delay", DURATION, Values.text("0s"), "The delay between batches of tasks."),
                 defaulted("failure_action", oneOf(actions), Values.text("pause"), "What to do when tasks fail."),
                 defaulted("monitor", DURATION, Values.text("5s"), "How long each new task is monitored for failure."),
                 defaulted(

@@ -53,7 +53,7 @@ final class TaskFields {
                             "platforms",
                             PLATFORMS,
                             EMPTY_LIST,
-                            "The platforms that the image supports. Other nodes get no tasks."),
+                            "The platforms that the image supports. Tasks run only on matching nodes."),
                     "Platforms",
                     ListCodec.PLATFORMS),
             limit(optional("cpus", CPUS, "The number of CPUs."), "Limits/NanoCPUs", ScalarCodec.CPUS),
