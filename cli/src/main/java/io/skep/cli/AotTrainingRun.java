@@ -60,7 +60,7 @@ final class AotTrainingRun {
             default -> allCommands(home, workDirectory);
         };
         commands.forEach(command -> Main.run(command, NULL_WRITER, NULL_WRITER));
-        System.exit(0); // as Main does
+        System.exit(0); // Exit explicitly, as Main does.
     }
 
     private static List<List<String>> validateCommands(Path home) {

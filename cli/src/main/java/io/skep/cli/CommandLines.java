@@ -22,7 +22,7 @@ public final class CommandLines {
 
     CommandLines(CommandContext context) {
         this.context = context;
-        // picocli decides by itself whether to color its help.
+        // Use the unescaped writers, because picocli decides by itself whether to color its help.
         this.out = EscapingWriter.unescaped(context.out());
         this.err = EscapingWriter.unescaped(context.err());
     }

@@ -21,8 +21,8 @@ final class EnvironmentArguments {
     private EnvironmentArguments() {}
 
     /**
-     * Returns the arguments with those from the environment inserted. The inserted ones are normalized by {@link
-     * ArgumentNormalizer}.
+     * Returns the command-line arguments with the environment's arguments inserted. Only the inserted arguments are
+     * normalized here, by {@link ArgumentNormalizer}.
      */
     static List<String> addTo(List<String> arguments, Map<String, String> environment) {
         int commandIndex = CommandLines.indexOfCommand(arguments);

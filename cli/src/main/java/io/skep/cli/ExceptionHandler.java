@@ -18,8 +18,8 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Converts an exception thrown by a command to an error message and an {@link ExitCode}. This is the only class that
- * does so.
+ * Converts an exception thrown by a command to an error message and an {@link ExitCode}. No other class maps exceptions
+ * to exit codes.
  */
 final class ExceptionHandler implements IExecutionExceptionHandler {
     @Override

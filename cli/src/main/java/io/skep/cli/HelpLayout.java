@@ -3,7 +3,10 @@ package io.skep.cli;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Lays out the help: commands in groups with one line each, and each command's footer as its examples. */
+/**
+ * Formats the help. The top-level help lists the commands in groups, one line each. A command's own help shows its
+ * picocli footer under the heading "Examples".
+ */
 final class HelpLayout {
     private HelpLayout() {}
 

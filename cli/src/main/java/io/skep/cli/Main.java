@@ -45,7 +45,7 @@ public final class Main {
         return run(args, CommandContext.system(out, err));
     }
 
-    /** Runs a command in the given context and returns the number of its {@link ExitCode}. */
+    /** Runs a command in the given context and returns its numeric {@link ExitCode}. */
     public static int run(List<String> args, CommandContext context) {
         OptionalInt machineExitCode = MachineEntryPoint.run(args, context);
         if (machineExitCode.isPresent()) {

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Warns about Terraform's environment variables where skep's counterpart is not set. skep does not obey them, because the same shell may
- * run Terraform too, and another tool's workspace or arguments must not select a cluster.
+ * Warns when one of Terraform's environment variables is set but skep's equivalent is not. skep ignores Terraform's
+ * variables, because the same shell may run both tools, and Terraform's workspace or arguments must not decide which
+ * cluster skep changes.
  */
 final class TerraformEnvironment {
 

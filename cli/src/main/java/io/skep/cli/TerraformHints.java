@@ -35,7 +35,7 @@ final class TerraformHints {
                 });
     }
 
-    /** Returns a hint for each of a command's unknown arguments that Terraform supports. */
+    /** Returns a hint for each argument that Terraform accepts but this skep command does not. */
     static List<String> forArguments(String command, List<String> unknown) {
         return unknown.stream()
                 .flatMap(argument -> forArgument(command, argument.replaceFirst("(?s)=.*", "")).stream())

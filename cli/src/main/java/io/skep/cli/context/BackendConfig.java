@@ -55,7 +55,7 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         return settingsReader(skep, workspace).read(skep.directory(), inputs);
     }
 
-    /** Returns what a backend needs from the environment. */
+    /** Returns the settings that a backend takes from the process: environment variables, home directory and clock. */
     static BackendType.BackendConfig backendEnvironment(SkepCommand skep) {
         Map<String, String> environment = skep.context().environment();
         Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
@@ -74,8 +74,8 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
     }
 
     /**
-     * Returns a copy that reuses already derived keys. Returns this configuration if only one of the two has encryption
-     * enabled.
+     * Returns a copy that uses the given encryption, to avoid deriving its keys again. Returns this configuration
+     * unchanged if encryption is enabled in one but not in the other.
      */
     public BackendConfig reusingKeys(StateEncryption existing) {
         return existing.isEnabled() == encryption.isEnabled()

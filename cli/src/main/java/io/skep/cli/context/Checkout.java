@@ -17,7 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adapts a shared state to the directory and the user of one command. */
+/**
+ * Adapts a loaded state to the machine that runs skep. A state may be shared by several users, but it contains paths to
+ * local files, such as SSH keys and known hosts. This class replaces those paths with the ones in the current user's
+ * topology or saved plan. Each instance serves one command.
+ */
 public final class Checkout {
     private final SkepCommand skep;
     private final Map<Address, Entries> configuredSpecs = new HashMap<>();
@@ -28,8 +32,8 @@ public final class Checkout {
     }
 
     /**
-     * Loads the state for a command that works without a valid topology. If the topology is invalid, the paths stored
-     * in the state are used.
+     * Loads and localizes the state for a command that does not require a valid topology. If the topology is invalid,
+     * the paths stored in the state are used.
      */
     public static Optional<State> loadState(SkepCommand skep, List<VariableInput> variables) {
         StateStore store = BackendConfig.current(skep, variables).store();
@@ -45,12 +49,12 @@ public final class Checkout {
         return state.map(checkout::localize);
     }
 
-    /** Takes the paths to local files from this topology. */
+    /** Uses the local file paths in the given topology for every state that is loaded from now on. */
     public void usePathsFrom(Topology topology) {
         topology.resources().forEach((address, resource) -> configuredSpecs.put(address, resource.spec()));
     }
 
-    /** Takes the paths to local files from this saved plan. */
+    /** Uses the local file paths in the given saved plan for every state that is loaded from now on. */
     public void usePathsFrom(Plan plan) {
         for (Change change : plan.changes()) {
             if (change instanceof Change.Delete delete) {
@@ -60,7 +64,7 @@ public final class Checkout {
         plan.desired().forEach((address, resource) -> configuredSpecs.put(address, resource.spec()));
     }
 
-    public StateStore localizing(StateStore store) {
+    /** Returns a store that localizes every state that it loads. */ public StateStore localizing(StateStore store) {
         return new LocalizedStore(store, this::localize);
     }
 

@@ -47,7 +47,10 @@ public record CommandContext(
                 components);
     }
 
-    /** Returns standard output for data, such as a file's content. It is exact in a pipe or a file, and escaped on a terminal. */
+    /**
+     * Returns the standard output writer for data, such as a file's content. Control characters are written unchanged
+     * to a pipe or a file, and escaped on a terminal.
+     */
     public PrintWriter dataOut() {
         return terminal.apply(false).interactiveOutput() ? out : EscapingWriter.unescaped(out);
     }

@@ -76,7 +76,7 @@ public record LoadedTopology(
         return new LoadedTopology(topology, reader.policies(), problems.list(), reader.files(), resolver, reader);
     }
 
-    /** Returns a copy in whose plans every unknown value stays unknown. */
+    /** Returns a copy whose resolver computes nothing, so that unknown values stay unknown during planning. */
     public LoadedTopology unresolved() {
         return new LoadedTopology(topology, policies, problems, files, (_, _) -> Optional.empty(), reader);
     }
@@ -88,7 +88,7 @@ public record LoadedTopology(
 
     /**
      * Returns a resolver that recomputes a saved plan's sensitive values from the sources in the plan and the sensitive
-     * variables given now.
+     * variables passed to the current command.
      *
      * <p>A saved plan is applied as is, so problems with those variables are only warnings. They are reported
      * immediately, unless the plan needs no sensitive value.

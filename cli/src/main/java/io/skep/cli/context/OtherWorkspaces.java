@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The lineages of the topology's other workspaces. Commands check them before treating a host that is not in the
+ * The state lineages of the topology's other workspaces. Commands check them before treating a host that is not in the
  * current state as an orphan.
  *
- * <p>A workspace's name is appended to the topology's name, so hosts of another workspace carry the same topology name
- * only if that name has since been changed.
+ * <p>Hosts are tagged with the topology's name plus their workspace's name, so the hosts of two workspaces normally
+ * have different tags. They can have the same tag only if the topology's name was changed after they were created.
  *
  * @param workspaceByLineage the workspace names by the lineage of their state
  * @param readErrors the reason why a workspace's lineage could not be read, by workspace name
@@ -43,7 +43,7 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
         return new OtherWorkspaces(workspaceByLineage, readErrors);
     }
 
-    /** Returns the state's lineage. If the state is damaged, its readable part usually still contains it. */
+    /** Returns the state's lineage. If the state is damaged, takes the lineage from the part that is still readable. */
     private static Optional<String> readLineage(BackendStateStore store) {
         try {
             return store.load().map(State::lineage);

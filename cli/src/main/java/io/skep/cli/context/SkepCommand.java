@@ -79,7 +79,10 @@ public final class SkepCommand {
         return environment;
     }
 
-    /** Loads the state, printing any warnings to standard error. Returns empty if nothing was ever planned here. */
+    /**
+     * Loads the current workspace's state, printing any warnings to standard error. Returns empty if no state exists
+     * yet.
+     */
     public Optional<State> state() {
         BackendStateStore store = store();
         Optional<State> state = store.load();

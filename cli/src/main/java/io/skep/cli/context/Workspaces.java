@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The workspaces of a topology: directories in {@code .skep} with the local backend, and otherwise entries in the backend. */
+/**
+ * Lists, registers and removes the workspaces of a topology. With the local backend, each workspace is a directory in
+ * {@code .skep}. With a remote backend, workspaces are registered in the backend.
+ */
 public final class Workspaces {
 
     private final Workspace current;
@@ -42,9 +45,9 @@ public final class Workspaces {
     }
 
     /**
-     * Returns the workspaces in the backend, or falls back to this checkout's workspaces with a warning. Scripts select
-     * a workspace before they supply the backend's variables, and a pipeline's credentials may be limited to one
-     * workspace.
+     * Returns the workspaces in the backend. If they cannot be read, prints a warning and returns the local workspaces.
+     * This fallback is needed because scripts select a workspace before they supply the backend's variables, and
+     * because a pipeline's credentials may be limited to one workspace.
      */
     public static Workspaces orLocal(SkepCommand skep, List<VariableInput> inputs) {
         try {
@@ -58,12 +61,15 @@ public final class Workspaces {
         }
     }
 
-    /** Returns the workspaces that this checkout knows without its backend. */
+    /** Returns the workspaces in the local {@code .skep} directory, without contacting the backend. */
     public static Workspaces local(SkepCommand skep) {
         return new Workspaces(skep.workspace(), Optional.empty());
     }
 
-    /** Returns all names in order. Earlier releases did not register workspaces, so this checkout's directories are checked for a state too. */
+    /**
+     * Returns the sorted names of all workspaces. Earlier releases did not register workspaces in the backend, so an
+     * unregistered workspace is included too if it has a local directory and a state.
+     */
     public SortedSet<String> names() {
         if (remote.isEmpty()) {
             return current.names();
@@ -82,13 +88,13 @@ public final class Workspaces {
         return workspace.isDefault() || names().contains(workspace.name()) || hasState(workspace);
     }
 
-    /** Makes a workspace visible to other checkouts. */
+    /** Registers a workspace in the remote backend, if there is one, so that other users can see it. */
     public void register(Workspace workspace) {
         remote.filter(_ -> !workspace.isDefault())
                 .ifPresent(backend -> backend.registry().add(workspace.name()));
     }
 
-    /** Removes a workspace's entry and directory, after its state was deleted. */
+    /** Unregisters a workspace and removes its local directory. The caller must delete its state first. */
     public void remove(Workspace workspace) {
         remote.ifPresent(backend -> backend.registry().remove(workspace.name()));
         workspace.delete();

@@ -1,4 +1,4 @@
-/** What every command starts from: streams, environment, working directory, workspace and backend. */
+/** The context that every command runs in: streams, environment, working directory, workspace and backend. */
 @NullMarked
 package io.skep.cli.context;
 

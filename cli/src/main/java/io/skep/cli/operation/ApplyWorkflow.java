@@ -40,8 +40,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * Takes a topology or a plan through an apply: shows the plan, asks for approval, applies it, and reports the result
- * and the next step.
+ * Runs an apply from start to finish: shows the plan, asks for approval, applies the plan, and reports the result and
+ * what to run next.
  */
 public final class ApplyWorkflow {
     private final CommandSession session;
@@ -94,7 +94,10 @@ public final class ApplyWorkflow {
         return apply(plan, loaded.resolver(), operation, localChanges);
     }
 
-    /** Applies a plan that needs no approval. Changes to this machine are not part of the plan, so they still need it. */
+    /**
+     * Applies a plan without asking for its approval. Still asks before installing or starting anything on this
+     * machine, because those changes are not part of the plan.
+     */
     public ExitCode apply(Plan plan, ValueResolver resolver, String operation) throws InterruptedException {
         session.requireKeys(plan);
         LocalChanges localChanges = LocalChanges.neededBy(plan);

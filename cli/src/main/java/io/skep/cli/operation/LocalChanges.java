@@ -12,7 +12,10 @@ import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What an apply must install or start on the machine that runs skep. It is shown before the user is asked for approval. */
+/**
+ * The prerequisites that an apply must install or start on the machine that runs skep. They are shown before the user
+ * is asked for approval.
+ */
 record LocalChanges(List<LocalSetup> setups) {
 
     static LocalChanges neededBy(Plan plan) throws InterruptedException {
@@ -38,8 +41,8 @@ record LocalChanges(List<LocalSetup> setups) {
     }
 
     /**
-     * Returns a preflight that makes the changes before running the next one, so that a stale plan or a held lock
-     * installs nothing.
+     * Returns a preflight check that makes these changes and then runs {@code next}. Making them during the preflight
+     * ensures that nothing is installed if the plan is stale or the state is locked.
      */
     Preflight before(Preflight next, Reporter reporter) {
         return (plan, context) -> {

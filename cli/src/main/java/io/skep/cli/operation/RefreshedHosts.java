@@ -15,9 +15,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The refreshed hosts of a topology, for commands that read no other resources and need no state.
+ * The result of refreshing only a topology's hosts, for commands that need no other resources and also work before a
+ * state exists.
  *
- * @param state the state, which is empty if none exists yet
+ * @param state the stored state, or an empty one if none exists yet
+ * @param observed the observed state of each host
  * @param context the context for further reads
  */
 public record RefreshedHosts(State state, SortedMap<Address, Observed> observed, ReadContext context) {

@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs an operation on the swarm: refreshes it, executes steps under the state lock and with a journal, and reports the
- * result.
+ * Runs an operation such as a drain or a backup: refreshes the swarm, executes the operation's steps under the state
+ * lock, records them in a journal, and reports the result.
  */
 public final class SwarmOperationRunner {
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
@@ -55,7 +55,7 @@ public final class SwarmOperationRunner {
         return startTime;
     }
 
-    /** Returns the start time in a format that can be used in names. */
+    /** Returns the start time in a format that can be used in file names. */
     public String timestamp() {
         return TIMESTAMP_FORMAT.format(startTime);
     }
@@ -96,7 +96,7 @@ public final class SwarmOperationRunner {
     }
 
     /**
-     * Applies a plan, with the same result as executing steps.
+     * Applies a plan. Returns and prints the same as {@link #execute(List, String)}.
      *
      * @param adaptContext adapts the operation's context, for example to use a state other than the topology's
      */

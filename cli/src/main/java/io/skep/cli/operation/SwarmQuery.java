@@ -18,7 +18,7 @@ public final class SwarmQuery {
 
     private SwarmQuery() {}
 
-    /** The body of such a command. */
+    /** The body of a command that {@link SwarmQuery} runs. */
     @FunctionalInterface
     public interface Query {
         ExitCode run(CommandSession session, HostAccess access) throws RemoteException, InterruptedException;

@@ -49,8 +49,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Provides a planning command with its topology, state, connections and reporter, based on the working directory and
- * the options. Closing the session closes all connections.
+ * Holds the topology, state, host connections and reporter for one run of a command that plans or refreshes. Closing
+ * the session closes all connections.
  */
 public final class CommandSession implements AutoCloseable {
     private final SkepCommand skep;
@@ -78,8 +78,8 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /**
-     * Runs an action in a new session and returns its exit code. The reporter matches the output options and is
-     * notified if the action fails.
+     * Runs an action in a new session and returns its exit code. The output options select a JSON or a human-readable
+     * reporter, which is notified if the action throws.
      */
     static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, Action action)
             throws Exception {
@@ -256,7 +256,10 @@ public final class CommandSession implements AutoCloseable {
         checkout.requireKeys(plan, store());
     }
 
-    /** Returns the outputs of the last apply, as the most recent plan read them under the lock. */
+    /**
+     * Returns the outputs of the last apply. They were read from the state, under the lock, when this session last
+     * created a plan.
+     */
     public SortedMap<String, Value> priorOutputs() {
         return priorOutputs;
     }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Provides the file trees of this machine and of the hosts in the state. Connects to each host once, on first use. Not
- * thread-safe.
+ * Provides the sources and destinations of {@code skep scp}: the file trees of this machine and of the hosts in the
+ * state. Connects to each host once, on first use. Not thread-safe.
  */
 final class CopyEndpoints implements AutoCloseable {
 

@@ -94,7 +94,7 @@ public final class ExecCommand implements Callable<Integer> {
                         selectHosts(access),
                         Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT),
                         (host, isStderr, line) -> reporter.printHostLine(host.label(), isStderr, line));
-        reporter.reportResult(results);
+        reporter.reportHostResults(results);
         return results.stream().allMatch(ParallelExec.Result::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
@@ -109,11 +109,11 @@ public final class ExecCommand implements Callable<Integer> {
         reporter.reportLocation(task.name() + " on " + host.label());
         int exitCode = new ContainerCommand(task.containerId(), command)
                 .run(engine, (channel, line) -> reporter.printLine(host.label(), channel != Channel.OUT, line));
-        reporter.reportResult(task.name() + " on " + host.label(), exitCode);
+        reporter.reportTaskResult(task.name() + " on " + host.label(), exitCode);
         return exitCode == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
-    /** Returns the service's first running task, on the host given with {@code -host} if there is one. */
+    /** Returns the service's first running task. If {@code -host} is given, only tasks on that host are considered. */
     private TaskInfo findTask(HostAccess access, String serviceName) throws RemoteException, InterruptedException {
         TaskListing listing = TaskListing.read(access.readContext())
                 .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));

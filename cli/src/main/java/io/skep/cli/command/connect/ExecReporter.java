@@ -22,20 +22,20 @@ interface ExecReporter {
                 : new HumanOutput(context.out(), context.err(), context.dataOut());
     }
 
-    /** Prints an output line from one of several hosts. */
+    /** Prints one output line of a command that runs on hosts, identifying the host. */
     void printHostLine(String host, boolean isStderr, String text);
 
-    /** Prints an output line of a command that runs in a single location. */
+    /** Prints one output line of a command that runs in a task's container. */
     void printLine(String host, boolean isStderr, String text);
 
-    /** Announces the location of a command that runs in a single location. */
+    /** Announces the task in which the command is about to run, such as {@code web.1 on worker-1}. */
     void reportLocation(String location);
 
-    /** Reports the result on each host. */
-    void reportResult(List<ParallelExec.Result> results);
+    /** Reports the command's result on each host. */
+    void reportHostResults(List<ParallelExec.Result> results);
 
-    /** Reports the exit code of a command that ran in a single location. */
-    void reportResult(String location, int exitCode);
+    /** Reports the exit code of a command that ran in a task's container. */
+    void reportTaskResult(String location, int exitCode);
 
     /** Human-readable output. The command's standard error and skep's own status lines go to standard error. */
     record HumanOutput(PrintWriter out, PrintWriter err, PrintWriter data) implements ExecReporter {
@@ -62,7 +62,7 @@ interface ExecReporter {
         }
 
         @Override
-        public void reportResult(List<ParallelExec.Result> results) {
+        public void reportHostResults(List<ParallelExec.Result> results) {
             List<ParallelExec.Result> failed =
                     results.stream().filter(each -> !each.isSuccess()).toList();
             err.println("Succeeded on " + (results.size() - failed.size()) + " of " + results.size()
@@ -72,7 +72,7 @@ interface ExecReporter {
         }
 
         @Override
-        public void reportResult(String location, int exitCode) {
+        public void reportTaskResult(String location, int exitCode) {
             if (exitCode != 0) {
                 err.println(location + ": exit code " + exitCode);
                 err.flush();
@@ -101,7 +101,7 @@ interface ExecReporter {
         public void reportLocation(String location) {}
 
         @Override
-        public void reportResult(List<ParallelExec.Result> results) {
+        public void reportHostResults(List<ParallelExec.Result> results) {
             results.forEach(each -> emit(JsonWriter.object()
                     .with("type", "ended")
                     .with("host", each.host().label())
@@ -111,7 +111,7 @@ interface ExecReporter {
         }
 
         @Override
-        public void reportResult(String location, int exitCode) {
+        public void reportTaskResult(String location, int exitCode) {
             emit(JsonWriter.object()
                     .with("type", "ended")
                     .with("place", location)

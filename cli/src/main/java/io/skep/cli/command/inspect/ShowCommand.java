@@ -82,8 +82,8 @@ public final class ShowCommand implements Callable<Integer> {
                 skep.backend().encryption());
         Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
         Optional<State> prior = sameLineage.filter(current -> current.serial() == plan.serial());
-        // Hosts that the plan does not touch cost the same after it is applied, so any state of the same lineage will
-        // do.
+        // The cost also covers hosts that the plan does not change. Applying the plan does not affect their cost, so
+        // they can be read from any state of the same lineage, even one with a different serial.
         Optional<FleetCost> cost = Optional.ofNullable(prices)
                 .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep.directory(), priceFile)));
         if (json) {

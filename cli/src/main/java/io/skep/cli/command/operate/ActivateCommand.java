@@ -72,7 +72,8 @@ public final class ActivateCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns a note about the nodes whose configured availability is not active, because the next apply reverts them.
+     * Returns a note about the nodes for which the topology sets an availability other than {@code active}. The next
+     * apply reverts those nodes to the configured availability.
      */
     private static String driftNote(Topology topology, List<Address> nodes) {
         List<String> drifted = nodes.stream()

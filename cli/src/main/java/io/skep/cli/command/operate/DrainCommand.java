@@ -28,7 +28,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves all tasks off nodes without reducing any service's number of tasks. */
+/**
+ * Moves all tasks off the selected nodes. Unless {@code -force} is given, refuses to drain if a service would lose
+ * tasks.
+ */
 @Command(
         name = "drain",
         description = {
@@ -119,7 +122,7 @@ public final class DrainCommand implements Callable<Integer> {
                 .orElse(Entries.NONE);
     }
 
-    static String subjectWithVerb(java.util.Collection<Address> nodes) {
+    /** Returns the start of a sentence about the nodes, such as {@code worker-1 is} or {@code a, b are}. */ static String subjectWithVerb(java.util.Collection<Address> nodes) {
         return nodes.stream().map(Address::label).collect(Collectors.joining(", "))
                 + (nodes.size() == 1 ? " is" : " are");
     }

@@ -24,7 +24,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Builds the steps that power hosts in the state off and on, including the swarm operations needed before and after.
+ * Builds the steps that power managed hosts off and on, including the steps that drain their nodes beforehand and
+ * reactivate them afterward.
  */
 record PowerSteps(State state, ReadContext context, Topology topology) {
 
@@ -72,8 +73,8 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     /**
-     * Plans powering on hosts, and reactivating the nodes that a command drained. Makes no other request to the swarm,
-     * because the whole swarm may be powered off.
+     * Plans powering on hosts and reactivating the nodes that a command such as {@code skep stop} drained. Sends no
+     * other request to the swarm, because the whole swarm may be powered off.
      */
     PowerPlan start(SortedSet<Address> hosts) {
         List<Step> steps = new ArrayList<>();
@@ -137,8 +138,8 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     /**
-     * Sorts hosts by IP address. An engine assigns the lowest free address to each container that starts, so starting
-     * hosts in this order gives each its previous address.
+     * Sorts hosts by IP address. This matters for hosts that are containers: Docker assigns the lowest free address to
+     * each container that starts, so starting them in this order gives each its previous address.
      */
     private List<Address> sortByIpAddress(Collection<Address> hosts) {
         return hosts.stream()

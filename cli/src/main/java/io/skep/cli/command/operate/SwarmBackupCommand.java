@@ -92,7 +92,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         }
     }
 
-    /** A simulated swarm has no Raft files to archive or unpack. */
+    /** Fails if the host is simulated, because a simulated swarm has no Raft files to back up or restore. */
     static void rejectSimulatedHost(State state, Address host) {
         if (state.resource(host)
                 .filter(resourceState -> SimulatedEndpoint.isSimulated(resourceState.outputs()))

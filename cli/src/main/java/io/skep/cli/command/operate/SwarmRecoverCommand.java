@@ -23,7 +23,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Recovers a swarm with a single manager after the quorum is permanently lost. */
+/**
+ * Implements {@code skep swarm recover}. After the quorum is permanently lost, makes one surviving manager the swarm's
+ * only manager.
+ */
 @Command(
         name = "recover",
         description = {

@@ -49,7 +49,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--disaster",
-            description = "Confirm that the old swarm is lost and that its remaining nodes must not keep running it.")
+            description = "Confirm that the old swarm is lost. Power off its surviving nodes, or rejoin them with apply.")
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")
@@ -123,11 +123,6 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     }
 
     private static String describeRestore(BackupMetadata metadata, Address host) {
-        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " ("
-                + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label()
-                + " as its only node.\n"
-                + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: "
-                + String.join(", ", metadata.nodes())
-                + ".\nSurviving nodes must not keep running the old swarm. The next apply joins them to the restored one.";
+        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " (" + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label() + " as its only node.\n" + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: " + String.join(", ", metadata.nodes()) + ".\nSurviving nodes must not stay in the old swarm. Power them off, or let the next apply join them" + " to the restored swarm.";
     }
 }

@@ -75,7 +75,7 @@ final class AdoptWorkflow {
             throws InterruptedException {
         Discovery discovery = discover(topology, loaded);
         if (discovery.live().members().isEmpty()) {
-            // A legacy swarm lists engines, not hosts, so only the hosts from the command line are known.
+            // A legacy swarm does not list its hosts, only its engines, so keep the hosts given on the command line.
             return ExitCode.SUCCESS;
         }
         TreeMap<String, String> addresses = new TreeMap<>();
@@ -100,7 +100,13 @@ final class AdoptWorkflow {
         return ExitCode.SUCCESS;
     }
 
-    /** The live swarm that was read. {@code state} is the prior state. */
+    /**
+     * The result of reading an existing swarm.
+     *
+     * @param state skep's state before the swarm is adopted
+     * @param context the context for further reads from the hosts
+     * @param live the swarm as it currently runs
+     */
     private record Discovery(State state, ReadContext context, LiveSwarm live) {
 
         /** Returns the hosts and engines of the swarm's nodes that are not in the state, with their import IDs. */

@@ -17,7 +17,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Releases a state lock that its holder will never release. */
+/**
+ * Releases a stale state lock, such as one left by a crashed run. Also releases a lock that the backend's server holds.
+ */
 @Command(
         name = "force-unlock",
         description = {

@@ -68,8 +68,8 @@ public final class LockShowCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the server's own lock, or empty with a warning if the query fails. Unlike reading the lease, the query
-     * needs write access.
+     * Returns the lock that the backend's server holds, which is separate from skep's lease. If the query fails, prints
+     * a warning and returns empty. Unlike reading the lease, this query needs write access.
      */
     private static Optional<ServerLock> serverLock(Leases leases, SkepCommand skep) {
         try {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Finds hosts that are tagged with the topology's name but are in none of its states, and destroys the hosts of a lost
- * state.
+ * Lists orphans: hosts that are tagged with the topology's name but are not in the state of any of its workspaces. With
+ * {@code -destroy}, destroys the orphans that belonged to one lost state.
  */
 @Command(
         name = "orphans",
@@ -55,7 +55,10 @@ public final class OrphansCommand implements Callable<Integer> {
                 runLockingIfNeeded(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 
-    /** Holds the state lock while destroying, so that no other run can import the hosts in the meantime. */
+    /**
+     * Runs the command. With {@code -destroy}, holds the state lock so that no other run can import the hosts in the
+     * meantime.
+     */
     private ExitCode runLockingIfNeeded(CommandSession session, Topology topology, SwarmOperationRunner runner)
             throws InterruptedException {
         if (lostLineage == null) {

@@ -71,7 +71,8 @@ public final class RecoverCommand implements Callable<Integer> {
             if (salvaged.state()
                     .filter(state -> state.lineage().equals(recovery.state().lineage()))
                     .isEmpty()) {
-                // The only lineage that was found may belong to another workspace that is still in use.
+                // The recovered lineage did not come from this workspace's state, so it may belong to another workspace
+                // that is still in use.
                 OtherWorkspaces.of(options.skep(), options.variableInputs())
                         .requireUnowned(
                                 recovery.state().lineage(), options.skep().invocation());

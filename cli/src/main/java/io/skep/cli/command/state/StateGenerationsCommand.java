@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lists the stored generations of the state. */
+/** Lists the state's generations, which are the versions of it that the backend has kept. */
 @Command(
         name = "generations",
         description = {

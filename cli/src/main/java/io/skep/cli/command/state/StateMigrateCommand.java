@@ -63,8 +63,8 @@ public final class StateMigrateCommand implements Callable<Integer> {
     }
 
     /**
-     * Adds the state's current name to the topology, so that every checkout finds it. The state itself stays under its
-     * key.
+     * Writes the name under which the state is stored into the topology, so that skep finds the state from a directory
+     * with any name. The state itself is not moved.
      */
     private void declareName(BackendConfig backend) {
         String location = backend.store().location();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Packs everything that a topology's hosts need without network access into one file. Contacts no host. */
+/** Packs the engine and the images that air-gapped hosts need into one file. Contacts no host. */
 @Command(
         name = "bundle",
         description = {

@@ -39,12 +39,12 @@ public final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<BlockType> blocks = skep.context().components().get().blocks();
-        skep.context().out().println(path.isEmpty() ? names(blocks) : explain(blocks));
+        skep.context().out().println(path.isEmpty() ? renderBlockList(blocks) : explain(blocks));
         skep.context().out().flush();
         return ExitCode.SUCCESS.number();
     }
 
-    private String names(List<BlockType> blocks) {
+    private String renderBlockList(List<BlockType> blocks) {
         List<String> names = blocks.stream().map(BlockType::name).toList();
         return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.invocation()
                 + " explain " + names.getFirst();

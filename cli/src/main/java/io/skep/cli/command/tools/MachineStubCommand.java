@@ -8,8 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
 /**
- * Represents {@code skep machine} in the list of commands. Docker Machine parses its arguments by its own rules, so
- * they are passed to {@link DockerMachine} before this class is reached. When called, it lists the machine commands.
+ * A placeholder that makes {@code skep machine} appear in the help. Docker Machine has its own argument syntax, so
+ * machine commands are passed to {@link DockerMachine} before picocli parses them. If picocli does call this class, it
+ * lists the machine commands.
  */
 @Command(
         name = "machine",

@@ -156,8 +156,8 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns whether no visible argument was given, as in Terraform's {@code init}, which pipelines run before every
-     * plan.
+     * Returns whether the command has no arguments other than hidden flags. Pipelines written for Terraform run {@code
+     * init} this way before every plan.
      */
     private boolean hasNoArguments() {
         return spec.commandLine().getParseResult().matchedArgs().stream().allMatch(ArgSpec::hidden);

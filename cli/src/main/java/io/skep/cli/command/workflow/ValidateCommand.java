@@ -83,8 +83,8 @@ public final class ValidateCommand implements Callable<Integer> {
     private record CheckResult(LoadedTopology loaded, List<Diagnostic> problems) {}
 
     /**
-     * Loads and checks the topology. Unset variables are treated as unknown, as in Terraform. If a known value is
-     * required, as for a count, they are reported as missing.
+     * Loads and checks the topology. Unset variables are treated as unknown, as in Terraform. If the topology needs a
+     * known value, for example for {@code count}, the unset variables are reported as errors instead.
      */
     private CheckResult check(Components components) {
         List<VariableInput> inputs = new ArrayList<>(variables.inputs(skep.directory()));
