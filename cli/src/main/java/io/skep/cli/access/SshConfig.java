@@ -50,17 +50,20 @@ public final class SshConfig {
         return file;
     }
 
-    /** Returns a hint with a command that inspects the cluster from its first manager, or empty if there is no host. */
+    /**
+     * Returns a hint with a command that inspects the cluster from its first manager, or from its first host if it has
+     * no manager. Returns empty if there is no such host to log in to.
+     */
     public Optional<String> nextStepHint(State state) {
         Optional<Address> manager = state.resources().values().stream()
-                .filter(each -> each.address().kind().equals("node"))
-                .filter(each -> Values.textOf(each.spec(), "role")
+                .filter(resource -> resource.address().kind().equals("node"))
+                .filter(node -> Values.textOf(node.spec(), "role")
                         .filter("manager"::equals)
                         .isPresent())
-                .map(each -> each.address().as("host"))
+                .map(node -> node.address().as("host"))
                 .findFirst();
         return manager.or(() -> state.resources().keySet().stream()
-                        .filter(each -> each.kind().equals("host"))
+                        .filter(address -> address.kind().equals("host"))
                         .findFirst())
                 .flatMap(host -> Optional.ofNullable(state.resources().get(host)))
                 .flatMap(host -> hintFor(host, manager.isPresent() ? "docker node ls" : "docker info"));

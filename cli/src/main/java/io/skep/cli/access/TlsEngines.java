@@ -8,7 +8,7 @@ import io.skep.provision.tls.context.TlsEngine;
 import io.skep.provision.tls.context.TlsEngineLookup;
 import java.util.Optional;
 
-/** Looks up TLS engines in the selected workspace, with warnings on standard error. */
+/** Finds the engines in the selected workspace that accept TLS clients. Warnings are printed to standard error. */
 public final class TlsEngines {
     private TlsEngines() {}
 

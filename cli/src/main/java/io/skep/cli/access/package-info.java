@@ -1,4 +1,7 @@
-/** Keeps the generated SSH configuration current, and finds the TLS engine that a command names. */
+/**
+ * Gives users access to hosts: keeps the generated SSH configuration up to date, and finds the TLS-enabled engine that
+ * a command refers to.
+ */
 @NullMarked
 package io.skep.cli.access;
 

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * Renders the summary that {@code skep adopt} prints: the number of resources of each kind, the attributes that were
- * written, and whatever was not adopted. Has no side effects.
+ * written to the generated topology, and the parts of the swarm that were not adopted. Has no side effects.
  */
 public record AdoptReport(LiveSwarm live) {
 

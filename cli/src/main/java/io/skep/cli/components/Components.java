@@ -85,7 +85,9 @@ public record Components(
         return new Components(resourceTypes, simulated, rules, (_, _) -> new SimulatedConnections(fleet));
     }
 
-    /** Returns the topology completed with the configuration that is derived from more than one block. */
+    /**
+     * Returns a copy of the topology with the implied resources and default values that depend on more than one block.
+     */
     public Topology complete(Topology topology) {
         return topology.with(SwarmTypes.withDefaults(ProvisionTypes.withImpliedResources(topology.resources())));
     }

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * The {@code host} block, which combines a machine (from the drivers module), its engine (from the provision module)
- * and its role in the swarm (from the swarm module). Those modules do not know each other, so they are joined here.
+ * and its role in the swarm (from the swarm module). Those modules do not depend on each other, so this class combines
+ * their schemas and resources.
  */
 final class HostBlock implements BlockType {
     private static final Attribute NAME = Attribute.optional(
@@ -84,8 +85,8 @@ final class HostBlock implements BlockType {
     }
 
     /**
-     * Returns the paths of a driver setting in the host's spec. The spec stores these settings in two maps, without the
-     * driver's name.
+     * Returns the paths at which a driver setting can appear in the host's spec. The spec splits driver settings
+     * between the {@code settings} and {@code access} maps, and these paths do not include the driver's name.
      */
     private static List<List<String>> driverSettingPaths(List<String> inner) {
         List<String> setting = inner.isEmpty() ? inner : inner.subList(1, inner.size());

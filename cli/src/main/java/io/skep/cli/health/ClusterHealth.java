@@ -26,8 +26,9 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /**
- * Compares a refreshed cluster with its state: every resource that skep has finished creating must be working
- * (guarantee 15).
+ * Finds health problems in a refreshed cluster. Every resource that skep has finished creating is expected to be
+ * working, so the cluster is never reported as healthy while a checked resource is broken (guarantee 15 in {@code
+ * docs/architecture.md}).
  */
 public record ClusterHealth(State state, ReadContext context) {
     private static final int PARALLELISM = 16;
@@ -89,7 +90,10 @@ public record ClusterHealth(State state, ReadContext context) {
         }
     }
 
-    /** Returns only the first problem on a host, because the others follow from it. */
+    /**
+     * Returns the first problem with a host, its engine or its node. Later problems are omitted because they are
+     * consequences of the first.
+     */
     private Optional<Finding> checkHost(Address host) {
         String name = host.label();
         Address engine = host.as("engine");

@@ -58,7 +58,7 @@ public record Example(String name, String summary, String firstCommand) {
         try {
             URI uri = examples.toURI();
             if (!uri.getScheme().equals("jar")) {
-                return files(Path.of(uri));
+                return readFiles(Path.of(uri));
             }
             Path jar = Path.of(Example.class
                     .getProtectionDomain()
@@ -66,8 +66,7 @@ public record Example(String name, String summary, String firstCommand) {
                     .getLocation()
                     .toURI());
             try (FileSystem jarFileSystem = FileSystems.newFileSystem(jar)) {
-                return files(
-                        jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
+                return readFiles(jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the example " + name + " from " + examples, e);
@@ -76,7 +75,7 @@ public record Example(String name, String summary, String firstCommand) {
         }
     }
 
-    private SortedMap<String, String> files(Path examples) throws IOException {
+    private SortedMap<String, String> readFiles(Path examples) throws IOException {
         Path directory = examples.resolve(name);
         SortedMap<String, String> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(directory)) {

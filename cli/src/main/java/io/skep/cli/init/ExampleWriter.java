@@ -16,7 +16,10 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Writes an example into a directory, creating it if necessary. It never overwrites a file, and writes nothing if one is in the way. */
+/**
+ * Writes an example into a directory, creating the directory if necessary. Existing files are never overwritten: if one
+ * conflicts with the example, nothing is written.
+ */
 public record ExampleWriter(Path directory) {
 
     /**
@@ -54,8 +57,8 @@ public record ExampleWriter(Path directory) {
     }
 
     /**
-     * Fails if a file is in the way. Any other topology file is a conflict too, because skep would read it together
-     * with the example.
+     * Fails if an existing file conflicts with the example. Any other topology file is a conflict too, because skep
+     * would read it together with the example.
      */
     private void requireNoConflicts(Example example, Set<String> files) throws IOException {
         if (!Files.isDirectory(directory)) {

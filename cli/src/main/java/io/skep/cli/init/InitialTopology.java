@@ -14,7 +14,11 @@ import java.util.TreeMap;
  */
 public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> managers) {
 
-    /** Returns the formatted content of the file. */
+    /**
+     * Returns the topology as formatted HCL.
+     *
+     * @param file the name of the file that the topology will be written to
+     */
     public String render(String file) {
         StringBuilder text = new StringBuilder();
         List<InventoryHost> remainingManagers = new ArrayList<>(managers);

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The {@code docker-machine} command line. Parses the global flags, finds the command and runs it, with Docker
- * Machine's exit codes.
+ * Implements the {@code docker-machine} command line. Parses the global flags, runs the named command and returns the
+ * exit code that Docker Machine would return.
  */
 public final class DockerMachine {
 
@@ -63,7 +63,8 @@ public final class DockerMachine {
      * Creates the command line.
      *
      * @param program the name the program was invoked by
-     * @param topology the directory of a topology whose hosts are listed along with the store's machines, if any
+     * @param topology the directory of a topology whose hosts are listed along with the machines in Docker Machine's
+     *     store, if any
      */
     public DockerMachine(String program, CommandContext context, Optional<Path> topology, SkepRunner skep) {
         this.program = program;
@@ -74,7 +75,7 @@ public final class DockerMachine {
 
     /** Prints the global flags and the list of commands. */
     public static void printHelp(String program, CommandContext context) {
-        new MachineHelp(context.out(), program).print(GLOBAL_FLAGS, MachineCommands.ALL);
+        new MachineHelp(context.out(), program).printOverview(GLOBAL_FLAGS, MachineCommands.ALL);
     }
 
     /** Runs the command that the arguments name and returns the exit code. */
@@ -103,10 +104,10 @@ public final class DockerMachine {
                             + " --help'.");
             return MachineError.FAILED;
         }
-        return run(globals, command.get(), help ? List.of("--help") : rest.subList(1, rest.size()), args);
+        return runCommand(globals, command.get(), help ? List.of("--help") : rest.subList(1, rest.size()), args);
     }
 
-    private int run(ParsedArguments globals, MachineCommand command, List<String> args, List<String> allArgs)
+    private int runCommand(ParsedArguments globals, MachineCommand command, List<String> args, List<String> allArgs)
             throws InterruptedException {
         List<String> commandLine = new ArrayList<>(List.of(program));
         commandLine.addAll(allArgs);
@@ -160,7 +161,7 @@ public final class DockerMachine {
         context.out().println("Incorrect Usage.");
         context.out().println();
         MachineHelp help = new MachineHelp(context.out(), program);
-        command.ifPresentOrElse(each -> help.print(each, flags), () -> help.print(GLOBAL_FLAGS, MachineCommands.ALL));
+        command.ifPresentOrElse(each -> help.print(each, flags), () -> help.printOverview(GLOBAL_FLAGS, MachineCommands.ALL));
         context.err().println(e.getMessage());
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }

@@ -20,7 +20,7 @@ import io.skep.cli.machine.invocation.MachineCommand;
 import java.util.List;
 import java.util.Optional;
 
-/** All commands, in the order in which the help lists them. */
+/** Lists all {@code docker-machine} commands, in the order in which the help shows them. */
 final class MachineCommands {
     static final List<MachineCommand> ALL = List.of(
             new MachineActiveCommand(),

@@ -1,7 +1,7 @@
 /**
  * The entry point of {@code skep machine}, and of skep when it is invoked as {@code docker-machine}. It provides Docker
- * Machine's commands, flags, output and exit codes, and uses Docker Machine's store. A command provisions a host by
- * planning and applying a topology that contains only that host.
+ * Machine's commands, flags, output and exit codes, and keeps machines in Docker Machine's storage directory (the
+ * store). A command provisions a host by planning and applying a topology that contains only that host.
  */
 @NullMarked
 package io.skep.cli.machine;

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Handles Ctrl-C and SIGTERM during an apply.
  *
- * <p>During the refresh, a signal ends the command immediately. Once steps are running, the first signal cancels waits
- * and lets the other running steps finish. The second signal aborts those steps. The third halts the JVM, which is safe
- * because the journal records the progress.
+ * <p>During the refresh, a signal ends the command immediately. Once steps are running, the first signal cancels the
+ * steps that are only waiting and lets the other running steps finish. The second signal aborts those steps. The third
+ * halts the JVM, which is safe because the journal records the progress.
  */
 public final class InterruptHandler implements EventListener {
     private final EventListener delegate;

@@ -21,12 +21,15 @@ import javax.net.ssl.TrustManagerFactorySpi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Java's usual certificate validation, with the operating system's CA bundle as the default trust store, or the file that {@code SSL_CERT_FILE}
- * names. A bundled runtime's own list would lack a company's private CA, and would get no security updates.
+ * A trust manager factory that performs Java's standard certificate validation, but by default trusts the file that
+ * {@code SSL_CERT_FILE} names, or else the operating system's CA bundle. The trust store of the bundled Java runtime is
+ * not used, because it would not contain a company's private CA and would get no security updates.
  */
 final class SystemRoots extends TrustManagerFactorySpi {
 
-    /** Debian and Ubuntu; Fedora and RHEL; openSUSE; Alpine and macOS. */
+    /**
+     * The locations of the CA bundle, in this order: Debian and Ubuntu; Fedora and RHEL; openSUSE; Alpine and macOS.
+     */
     private static final List<String> BUNDLES = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
             "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",

@@ -4,8 +4,9 @@ import java.security.Provider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers {@link SystemRoots} as the trust manager algorithm {@code SystemRoots}. {@code bin/stage.sh} names this class and that algorithm in the
- * {@code java.security} file of the bundled runtime, so it is loaded only when a TLS connection needs it.
+ * Registers {@link SystemRoots} as the trust manager algorithm {@code SystemRoots}. {@code bin/stage.sh} configures
+ * this provider and algorithm in the {@code java.security} file of the bundled runtime, so the provider is loaded only
+ * when a TLS connection needs it.
  */
 public final class SystemRootsProvider extends Provider {
     private static final long serialVersionUID = 1L;

@@ -75,7 +75,7 @@ final class HostFaults implements Fate {
 
     /**
      * Injects the faults that change the host itself. Holds the fleet's lock from the quorum check until the fault is
-     * applied, so that two managers cannot both go down, each counting on the other for quorum.
+     * applied. Otherwise two managers could pass the check concurrently, and both go down.
      */
     private void injectHostFaults(String host) {
         synchronized (fleet) {

@@ -28,7 +28,10 @@ public final class SimulatedEndpoint {
                 .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
     }
 
-    /** Fails as an SSH login would, unless the outputs name the private half of the authorized key. */
+    /**
+     * Checks the SSH key as a real login would. Fails unless the private key in the host's outputs matches the
+     * authorized public key. An empty authorized key accepts any login.
+     */
     static void authenticate(String name, Entries outputs, String authorizedKey) throws RemoteException {
         if (authorizedKey.isEmpty()) {
             return;

@@ -35,10 +35,10 @@ import java.util.function.Supplier;
  * An in-memory fleet of hosts, engines and swarms. Topologies with {@code driver "simulated"} are planned and applied
  * against it by the same code as real ones.
  *
- * <p>A fleet belongs to one topology's data directory and, like real infrastructure, outlives the runs that use it. Its
- * creator can also inject failures: hosts disappear, reboot or run out of disk space, and managers lose their leader.
+ * <p>A fleet belongs to one topology's data directory and, like real infrastructure, outlives the runs that use it.
+ * Tests can also inject failures: hosts disappear, reboot or run out of disk space, and managers lose their leader.
  *
- * <p>Operations take no time, except for waits on the given {@link Pace}. Thread-safe.
+ * <p>Operations take no time, except for waits on the given clock. Thread-safe.
  */
 public class SimulatedFleet implements Hosts, AutoCloseable {
 
@@ -92,7 +92,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return fleet;
     }
 
-    /** Creates an empty fleet in memory, which the driver finds once it is {@linkplain #open opened}. */
+    /** Creates an empty fleet in memory. The simulated driver cannot use it until {@link #open} is called. */
     protected SimulatedFleet(Path dataDirectory, Pace pace, Fate fate) {
         this(dataDirectory, new TreeMap<>(), SimulationStore.NONE, pace, fate);
     }
@@ -140,7 +140,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return host(machine(name)).computer().isEngineRunning();
     }
 
-    /** Returns every swarm that was ever created, for inspection and for changes outside skep. */
+    /** Returns every swarm that was ever created, so that a test can inspect it or change it outside of skep. */
     public Collection<FakeSwarm> swarms() {
         return swarms.all().values();
     }
@@ -150,12 +150,12 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return host(machine(name)).computer().readFile(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
-    /** Writes a file on a host, as a change made outside skep. */
+    /** Writes a file on a host, to simulate a change made outside of skep. */
     public void write(String name, String path, String text) {
         host(machine(name)).computer().writeFile(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Destroys a host, as a change made outside skep. */
+    /** Destroys a host, to simulate a change made outside of skep. */
     public void vanish(String name) {
         machines.removeWithoutFaults(machine(name).tag());
     }
@@ -176,7 +176,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         unreachableHosts.put(host.machine().number(), host);
     }
 
-    /** Makes every host reachable again, frees all disks and corrects all clocks. */
+    /** Repairs all hosts: makes them reachable again, clears full disks and removes clock skew. */
     public synchronized void mend() {
         hosts.values().forEach(host -> {
             host.fillDisk(false);
@@ -202,7 +202,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return host(machine(name)).isFirewallFlushed();
     }
 
-    /** Stops a host's engine, as a change made outside skep. */
+    /** Stops a host's engine, to simulate a change made outside of skep. */
     public synchronized void stopEngine(String name) {
         SimulatedHost host = host(machine(name));
         host.computer().stopEngine();

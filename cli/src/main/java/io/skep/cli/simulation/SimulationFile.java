@@ -77,8 +77,8 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
     }
 
     /**
-     * Opens the file for appending, and first compacts it if necessary. This is deferred until the first write because
-     * other processes may be reading the file until then.
+     * Opens the file for appending, and first compacts it if necessary. Compaction waits until the first write, so that
+     * a process that only reads never rewrites a file that other processes are using.
      */
     private FileOutputStream openForAppend() throws IOException {
         Files.createDirectories(file.getParent());

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Injects faults into every host of a fleet between {@link #begin} and {@link #end}, and none at other times. It is
- * created before the fleet that uses it. The same operations in the same order get the same faults.
+ * Injects faults into every host of a fleet between {@link #begin} and {@link #end}, and none at other times. The fleet
+ * is passed to {@link #begin} because this object is needed to construct the fleet. The same operations in the same
+ * order get the same faults.
  */
 public final class TransientFaults implements Fate {
 
@@ -26,7 +27,8 @@ public final class TransientFaults implements Fate {
     /**
      * Starts injecting faults.
      *
-     * @param rates the fault specification in the format that a machine stores, such as {@code fail=0.1,seed=7}
+     * @param rates the fault specification in the format that {@code HostFaults} parses, such as {@code
+     *     fail=0.1,seed=7}
      */
     public void begin(String rates, SimulatedFleet fleet) {
         faultsByHost.clear();

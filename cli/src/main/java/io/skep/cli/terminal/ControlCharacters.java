@@ -9,18 +9,26 @@ import java.util.regex.Pattern;
  */
 public final class ControlCharacters {
 
-    /** Colors and text styles that leave text legible: no concealing, no black and no backgrounds. */
+    /**
+     * Matches the escape sequences for colors and text styles that keep text legible. Excludes concealed text, black
+     * text and background colors.
+     */
     private static final Pattern STYLE =
             Pattern.compile("\u001b\\[(?:(?:0?[0-4]|2[2-4]|3[1-79]|9[0-7])(?:;|(?=m))){0,4}m");
 
     private ControlCharacters() {}
 
-    /** Escapes every control character except line feeds and tabs, and the characters that reorder text. */
+    /**
+     * Escapes every control character except line feeds and tabs. Also escapes Unicode bidirectional controls, which
+     * reorder text.
+     */
     public static String escape(String text) {
         return escape(text, () -> false);
     }
 
-    /** Escapes a name, in which a line feed or a tab could imitate skep's own output. */
+    /**
+     * Escapes a name, including its line feeds and tabs, which could otherwise be used to forge lines of skep's output.
+     */
     public static String escapeName(Object name) {
         return escape(name.toString()).replace("\n", "\\n").replace("\t", "\\t");
     }

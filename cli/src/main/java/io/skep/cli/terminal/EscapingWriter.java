@@ -5,8 +5,8 @@ import java.io.Writer;
 import java.util.function.BooleanSupplier;
 
 /**
- * The writer that commands print to. It escapes control characters, so text from topologies, hosts and servers is harmless wherever it is
- * printed. Only colors pass, and only if the output is colored.
+ * The writer that commands print to. It escapes control characters, so that text from topologies, hosts and servers
+ * cannot control the terminal. Color codes are the only exception: they are passed through if the output is colored.
  */
 public final class EscapingWriter extends PrintWriter {
 

@@ -42,7 +42,7 @@ public enum ExitCode {
         this.description = description;
     }
 
-    /** Returns the exit code of an apply in which every failed step had the same kind of failure. */
+    /** Returns the exit code for an apply whose failed steps all report the given kind of failure. */
     public static ExitCode forFailureKind(String kind) {
         return switch (kind) {
             case "paused" -> UPDATE_PAUSED;

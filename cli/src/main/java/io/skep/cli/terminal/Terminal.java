@@ -44,8 +44,8 @@ public record Terminal(boolean interactiveOutput, boolean interactiveInput, Ansi
     }
 
     /**
-     * Checks one file descriptor through {@code /proc} if possible, because {@link java.io.Console} only reports on
-     * input and output together.
+     * Returns whether a file descriptor is a terminal. Uses {@code /proc} if possible, because {@link java.io.Console}
+     * cannot check input and output separately.
      */
     private static boolean isTerminal(int descriptor) {
         Path descriptors = Path.of("/proc/self/fd");

@@ -27,7 +27,11 @@ public final class HumanTestReporter implements TestReporter {
     private final AnsiStyle style;
     private final boolean verbose;
 
-    /** @param verbose whether to show the plan of each run, or the state after it */
+    /**
+     * Creates a reporter.
+     *
+     * @param verbose whether to show the plan of each run, or the state after it
+     */
     public HumanTestReporter(PrintWriter out, PrintWriter err, AnsiStyle style, boolean verbose) {
         this.out = out;
         this.err = err;
@@ -70,7 +74,7 @@ public final class HumanTestReporter implements TestReporter {
 
     @Override
     public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
-        problems.forEach(each -> printDiagnostic(each, Sources.NONE));
+        problems.forEach(problem -> printDiagnostic(problem, Sources.NONE));
         if (!remaining.isEmpty()) {
             err.println("These resources were not destroyed after " + file.name() + ":");
             remaining.forEach(each -> err.println("  - " + each));

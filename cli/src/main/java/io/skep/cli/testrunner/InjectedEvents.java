@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Applies the {@code world} block of a test run: events that happen to the simulated hosts outside of skep before the
- * run plans.
+ * Applies the {@code world} block of a test run. The block lists events, such as reboots and network outages, that are
+ * injected into the simulated hosts before the run's plan is created.
  */
 final class InjectedEvents {
 
@@ -76,7 +76,7 @@ final class InjectedEvents {
                             rangeOf(event)));
         }
         if (!problems.hasErrors()) {
-            inject(sandbox, events, faults);
+            applyEvents(sandbox, events, faults);
         }
     }
 
@@ -87,7 +87,7 @@ final class InjectedEvents {
                 .orElse(block.header());
     }
 
-    private static void inject(TestSandbox sandbox, Entries events, Entries faults) throws InterruptedException {
+    private static void applyEvents(TestSandbox sandbox, Entries events, Entries faults) throws InterruptedException {
         for (String host : Values.textsOf(events, "vanish")) {
             sandbox.destroyHost(host);
         }

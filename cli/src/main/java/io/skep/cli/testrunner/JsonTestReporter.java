@@ -24,7 +24,11 @@ public final class JsonTestReporter implements TestReporter {
     private final JsonProgress output;
     private final boolean verbose;
 
-    /** @param verbose whether to include the plan of each run, or the state after it */
+    /**
+     * Creates a reporter and prints the version message.
+     *
+     * @param verbose whether to include the plan of each run, or the state after it
+     */
     public JsonTestReporter(JsonProgress output, boolean verbose) {
         this.output = output;
         this.verbose = verbose;
@@ -90,7 +94,7 @@ public final class JsonTestReporter implements TestReporter {
     public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
         problems.forEach(each -> output.printDiagnostic(each, Sources.NONE, locationFields(file)));
         List<JsonWriter.Fields> failed = remaining.stream()
-                .map(each -> JsonWriter.object().with("instance", each.toString()))
+                .map(address -> JsonWriter.object().with("instance", address.toString()))
                 .toList();
         output.printMessage(
                 "Resources not destroyed after " + file.name() + ": " + remaining.size(),

@@ -34,7 +34,11 @@ public final class JunitTestReporter implements TestReporter {
     private final Map<String, List<TestRunResult>> suites = new TreeMap<>();
     private final Map<String, String> teardownErrors = new TreeMap<>();
 
-    /** @param target the report file, which is overwritten if it exists */
+    /**
+     * Creates a reporter.
+     *
+     * @param target the report file, which is overwritten if it exists
+     */
     public JunitTestReporter(Path target) {
         this.target = target;
     }

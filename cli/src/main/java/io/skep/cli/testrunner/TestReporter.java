@@ -20,13 +20,13 @@ public interface TestReporter {
     /** Reports errors in the test files themselves. No tests run in that case. */
     void invalidFiles(Collection<Diagnostic> problems, Sources sources);
 
-    /** Reports that a file has started. */
+    /** Reports that a test file has started. */
     void started(TestFile file);
 
-    /** Reports that a run has started. */
+    /** Reports that a {@code run} block has started. */
     void started(TestFile file, TestRun run);
 
-    /** Reports that a run has finished or was skipped. */
+    /** Reports that a {@code run} block has finished or was skipped. */
     void finished(TestFile file, TestRunResult result);
 
     /** Reports that teardown of a file's resources has started. */
@@ -35,7 +35,7 @@ public interface TestReporter {
     /** Reports that teardown failed or left resources behind. */
     void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining);
 
-    /** Reports that a file has finished. */
+    /** Reports that a test file has finished. */
     void finished(TestFile file, TestStatus status);
 
     /** Reports that all files have finished. */

@@ -45,8 +45,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Executes one test run: loads the topology, injects the events of the {@code world} block, plans, applies, and
- * evaluates the assertions.
+ * Executes one {@code run} block of a test file: loads the topology, injects the simulated events of its {@code world}
+ * block, plans, applies, and evaluates the assertions.
  */
 final class TestRunExecutor {
 
@@ -59,7 +59,11 @@ final class TestRunExecutor {
     private Optional<Topology> topology = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
 
-    /** @param runOutputs the outputs of earlier runs, by run name */
+    /**
+     * Creates an executor for one run.
+     *
+     * @param runOutputs the outputs of earlier runs, by run name
+     */
     TestRunExecutor(SkepCommand skep, TestSandbox sandbox, TestRun run, Entries runOutputs) {
         this.skep = skep;
         this.sandbox = sandbox;
@@ -109,7 +113,10 @@ final class TestRunExecutor {
                 snapshot.map(TestSnapshot::outputs).orElseGet(TreeMap::new));
     }
 
-    /** Performs the phases of the run and returns the values known at its end, or empty if it ended early. */
+    /**
+     * Loads, plans and applies the topology. Returns the values that are known afterward, or empty if the run ended
+     * early.
+     */
     private Optional<TestSnapshot> runPhases(List<VariableInput> inputs) throws InterruptedException {
         LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs);
         loadedTopology = Optional.of(loaded);
@@ -156,7 +163,7 @@ final class TestRunExecutor {
         }
     }
 
-    /** Fails an apply run if an expected failure stopped it before it could apply. */
+    /** Fails a run with {@code command = apply} if an expected failure stopped it before anything was applied. */
     private void failIfApplyWasSkipped(String phase) {
         if (run.applies() && evaluation.canContinue()) {
             evaluation.fail(Diagnostic.error(

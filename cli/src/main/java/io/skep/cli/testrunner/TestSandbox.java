@@ -41,7 +41,11 @@ final class TestSandbox implements AutoCloseable {
     private final Components components;
     private final StateStore store;
 
-    /** @param name the name of the test file; the same name always produces the same simulation */
+    /**
+     * Creates an empty sandbox in a temporary directory.
+     *
+     * @param name the name of the test file; the same name always produces the same simulation
+     */
     TestSandbox(String name, Components realComponents) {
         this.name = name;
         try {
@@ -59,7 +63,10 @@ final class TestSandbox implements AutoCloseable {
         return components;
     }
 
-    /** Returns the directory that replaces the topology directory for files such as image archives. */
+    /**
+     * Returns the temporary directory in which files such as image archives are resolved, instead of the topology
+     * directory.
+     */
     Path directory() {
         return directory;
     }
@@ -132,7 +139,7 @@ final class TestSandbox implements AutoCloseable {
         faults.begin(rates, fleet);
     }
 
-    /** Stops fault injection and undoes the remaining effects of injected events. */
+    /** Stops injecting faults, makes every host reachable again, clears full disks and removes clock skew. */
     void clearFaults() {
         faults.end();
         fleet.mend();

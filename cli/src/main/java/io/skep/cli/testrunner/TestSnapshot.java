@@ -39,7 +39,7 @@ final class TestSnapshot {
 
     /** Returns a snapshot in which all resource outputs come from the state. */
     static TestSnapshot fromState(Topology topology, ValueResolver resolver, Optional<State> state) {
-        return new TestSnapshot(topology, new DeferredValues(resolver, outputs(state)));
+        return new TestSnapshot(topology, new DeferredValues(resolver, resourceOutputs(state)));
     }
 
     /**
@@ -49,7 +49,7 @@ final class TestSnapshot {
     static TestSnapshot fromPlan(Topology topology, ValueResolver resolver, Optional<State> state, Plan plan) {
         TreeMap<Address, Change> changes = new TreeMap<>();
         plan.changes().forEach(change -> changes.put(change.address(), change));
-        Function<Address, Entries> priorOutputs = outputs(state);
+        Function<Address, Entries> priorOutputs = resourceOutputs(state);
         return new TestSnapshot(topology, new DeferredValues(resolver, address -> switch (changes.get(address)) {
             case null -> priorOutputs.apply(address);
             case Change.NoOp _, Change.Update _ -> priorOutputs.apply(address);
@@ -57,7 +57,7 @@ final class TestSnapshot {
         }));
     }
 
-    private static Function<Address, Entries> outputs(Optional<State> state) {
+    private static Function<Address, Entries> resourceOutputs(Optional<State> state) {
         return address -> state.flatMap(current -> current.resource(address))
                 .map(ResourceState::outputs)
                 .orElse(Entries.NONE);

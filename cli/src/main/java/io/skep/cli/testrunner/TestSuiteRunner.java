@@ -14,7 +14,11 @@ public final class TestSuiteRunner {
     private final List<VariableInput> cliVariables;
     private final TestReporter reporter;
 
-    /** @param cliVariables variable values from the command line, which values in a test file override */
+    /**
+     * Creates a runner.
+     *
+     * @param cliVariables variable values from the command line; values in a test file override them
+     */
     public TestSuiteRunner(SkepCommand skep, List<VariableInput> cliVariables, TestReporter reporter) {
         this.skep = skep;
         this.cliVariables = List.copyOf(cliVariables);

@@ -17,14 +17,19 @@ import java.util.TreeMap;
 /**
  * Adapts a topology to run in a test sandbox.
  *
- * <p>Imported resources are created instead, because the sandbox has nothing to import. Commands that build image
- * archives are not run. Each archive that the topology names is created as an empty archive in the sandbox directory.
+ * <p>Resources that the topology would import are created instead, because the sandbox has nothing to import. Commands
+ * that build image archives are not run. Each archive that the topology names is created as an empty archive in the
+ * sandbox directory.
  */
 final class TestTopology {
 
     private final Path directory;
 
-    /** @param directory the sandbox directory, against which paths are resolved */
+    /**
+     * Creates an adapter.
+     *
+     * @param directory the sandbox directory, against which paths are resolved
+     */
     TestTopology(Path directory) {
         this.directory = directory;
     }
@@ -33,7 +38,7 @@ final class TestTopology {
     Topology prepare(Topology topology) {
         Directives directives = topology.directives();
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.replaceAll((_, resource) -> prepare(resource));
+        resources.replaceAll((_, resource) -> prepareResource(resource));
         return topology.with(resources)
                 .with(new Directives(
                         directives.lifecycles(),
@@ -44,7 +49,7 @@ final class TestTopology {
                         directives.outputs()));
     }
 
-    private Resource prepare(Resource resource) {
+    private Resource prepareResource(Resource resource) {
         return switch (resource.address().kind()) {
             case "archive" -> {
                 Values.textOf(resource.spec(), "file").ifPresent(this::createEmptyArchive);
@@ -63,8 +68,8 @@ final class TestTopology {
     }
 
     /**
-     * Returns the engine spec changed to install from packages, because a bundle exists only on the machine that
-     * deploys it.
+     * Returns a copy of the engine spec that installs from packages instead of a bundle. The bundle is a local file
+     * that may not exist where the tests run.
      */
     private static Entries withoutBundle(Entries spec) {
         Entries stripped = spec.with("bundle", Value.NOTHING);

@@ -80,11 +80,11 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
         return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with("benchmark", "CIS Docker Benchmark " + CisBenchmark.VERSION)
-                .with("hosts", hosts.stream().map(this::host).toList())
+                .with("hosts", hosts.stream().map(this::hostJson).toList())
                 .map());
     }
 
-    private JsonWriter.Fields host(HostResult result) {
+    private JsonWriter.Fields hostJson(HostResult result) {
         JsonWriter.Fields host = JsonWriter.object()
                 .with("name", result.host())
                 .with("reached", result.audit().isPresent());

@@ -67,7 +67,10 @@ record CertificateSummary(RefreshResult refresh) {
         return Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CERTIFICATE);
     }
 
-    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */
+    /**
+     * Returns the message for a certificate status. The status text is part of the JSON output and must not change, so
+     * this method rewords it for display.
+     */
     private static String describe(Address address, String status) {
         String subject = switch (address.kind()) {
             case "engine" -> "The certificate of the engine on " + address.label();
@@ -84,8 +87,8 @@ record CertificateSummary(RefreshResult refresh) {
     }
 
     /**
-     * Returns whether a change affects only the certificate status. No user made such a change, so it is reported
-     * separately from drift.
+     * Returns whether a change affects only the certificate status, as when a certificate nears its expiry. No user
+     * caused such a change, so it is reported separately from drift.
      */
     static boolean isStatusOnlyChange(Change change) {
         return change instanceof Change.Update update

@@ -17,8 +17,8 @@ public record FieldsView(String path, String programName) {
     /** Returns a table with one row for each attribute and nested block, without a trailing newline. */
     public String render(Schema schema) {
         Table table = new Table("FIELD", "TYPE", "DEFAULT", "DESCRIPTION");
-        for (Attribute each : schema.attributes()) {
-            FieldDescription field = FieldDescription.of(each.name(), each);
+        for (Attribute attribute : schema.attributes()) {
+            FieldDescription field = FieldDescription.of(attribute.name(), attribute);
             table.addRow(field.path(), field.typeName(), field.defaultValue(), description(field));
         }
         for (Nested each : schema.blocks()) {

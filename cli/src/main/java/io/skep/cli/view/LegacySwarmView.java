@@ -48,7 +48,7 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
                 + info.strategy() + ", " + info.engines().size()
                 + (info.engines().size() == 1 ? " engine\n" : " engines\n");
         Table engines = new Table("ENGINE", "ADDRESS", "STATUS");
-        info.engines().forEach(each -> engines.addRow(each.name(), each.address(), each.status()));
+        info.engines().forEach(engine -> engines.addRow(engine.name(), engine.address(), engine.status()));
         return heading + (engines.isEmpty() ? "" : engines.render());
     }
 

@@ -9,12 +9,12 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders orphaned hosts as a table or as JSON. An orphan is tagged with the topology's name but is not in any state
- * available here.
+ * Renders orphaned hosts as a table or as JSON. An orphan is a host that is tagged with the topology's name but is not
+ * in the state of any workspace that skep could read.
  *
- * @param tagged the search result, which includes the drivers that could not be queried
- * @param unreadableWorkspaces the reason that a workspace's state could not be read, by workspace name; its hosts may be listed as
- *     orphans
+ * @param tagged the result of the search for tagged hosts, which includes the drivers that could not be queried
+ * @param unreadableWorkspaces the reason that a workspace's state could not be read, by workspace name; its hosts may
+ *     be listed as orphans
  */
 public record OrphansView(
         String topology,

@@ -127,11 +127,7 @@ public final class StatusJson {
                 .with(
                         "subnets",
                         swarm.subnets().stream()
-                                .map(each -> JsonWriter.object()
-                                        .with("network", each.network())
-                                        .with("subnet", each.subnet())
-                                        .with("used", each.used())
-                                        .with("capacity", each.capacity())
+                                .map(usage -> JsonWriter.object().with("network", usage.network()).with("subnet", usage.subnet()).with("used", usage.used()).with("capacity", usage.capacity())
                                         .map())
                                 .toList())
                 .map();

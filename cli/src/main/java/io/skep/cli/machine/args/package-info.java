@@ -1,6 +1,4 @@
-/**
- * Parses the arguments of docker-machine's commands, and defines the invocation and the errors that all commands share.
- */
+/** Parses the arguments of docker-machine's commands, and defines the errors that all commands share. */
 @NullMarked
 package io.skep.cli.machine.args;
 

@@ -99,7 +99,7 @@ public final class MachineCreateCommand implements MachineCommand {
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
         ParsedArguments arguments = invocation.arguments();
-        String name = name(invocation);
+        String name = validateMachineName(invocation);
         MachineConfig machine;
         boolean hasSsh;
         try (DriverMapping mapping = invocation.drivers().named(arguments.text("driver"))) {
@@ -145,7 +145,7 @@ public final class MachineCreateCommand implements MachineCommand {
         invocation.out().println("Docker is up and running!");
     }
 
-    private static String name(MachineInvocation invocation) {
+    private static String validateMachineName(MachineInvocation invocation) {
         List<String> args = invocation.arguments().positional();
         if (args.size() > 1) {
             throw MachineError.failed("Invalid command line. Found extra arguments "

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * All machines in the store, plus the hosts of the topology if there is one. A stored machine hides a host of the same
- * name.
+ * All machines in Docker Machine's store, plus the hosts of the topology if there is one. If a stored machine and a
+ * host have the same name, only the machine is included.
  *
  * @param machines the machines whose config could be loaded
  * @param loadErrors the error message of each machine that could not be loaded, by name
@@ -61,9 +61,8 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
     /** Returns the names of the legacy Swarm masters by discovery URL. */
     Map<String, String> masters() {
         Map<String, String> masters = new LinkedHashMap<>();
-        machines.stream()
-                .filter(each -> each.bool("HostOptions", "SwarmOptions", "Master"))
-                .forEach(each -> masters.put(each.text("HostOptions", "SwarmOptions", "Discovery"), each.name()));
+        machines.stream().filter(machine -> machine.bool("HostOptions", "SwarmOptions", "Master"))
+                .forEach(machine -> masters.put(machine.text("HostOptions", "SwarmOptions", "Discovery"), machine.name()));
         return masters;
     }
 
@@ -77,8 +76,7 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
         ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
             Map<MachineConfig, Future<MachineRow>> futures = new LinkedHashMap<>();
-            machines.forEach(each ->
-                    futures.put(each, executor.submit(() -> MachineRow.query(invocation, each, swarmColumn(each)))));
+            machines.forEach(machine -> futures.put(machine, executor.submit(() -> MachineRow.query(invocation, machine, swarmColumn(machine)))));
             long deadline = System.nanoTime() + timeout.toNanos();
             for (Map.Entry<MachineConfig, Future<MachineRow>> each : futures.entrySet()) {
                 try {

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The arguments that connect the system's ssh to a machine, using only that machine's private key and host keys.
+ * The arguments that connect the system's {@code ssh} to a machine, using only that machine's private key and host
+ * keys.
  *
  * @param connectionOptions the options for {@code ssh}, {@code scp} and {@code sshfs}, except for the host key options
  * @param knownHosts the machine's {@code known_hosts} file, or empty if the options already select one
@@ -29,10 +30,10 @@ record SshArguments(List<String> connectionOptions, Optional<Path> knownHosts, S
         return reader.sshConfig(machine)
                 .map(file -> new SshArguments(
                         List.of("-F", file.toString()), Optional.empty(), "", TopologyMachines.sshAlias(machine)))
-                .orElseGet(() -> of(reader.access(machine), new MachineHostKey(invocation, machine)));
+                .orElseGet(() -> forDirectAccess(reader.access(machine), new MachineHostKey(invocation, machine)));
     }
 
-    private static SshArguments of(MachineAccess access, MachineHostKey hostKey) {
+    private static SshArguments forDirectAccess(MachineAccess access, MachineHostKey hostKey) {
         // Another tool or the cloud provider may have restarted the machine with a new address.
         hostKey.updateAddress(access);
         List<String> args =

@@ -22,20 +22,21 @@ import java.util.Optional;
 public record DesiredEngine(String version, String source) {
     private static final String DOCKER_SOURCE = EngineSource.DOCKER.keyword();
 
-    /** Parses the stored form. */
+    /** Parses the text that {@link #format} returns. */
     static DesiredEngine parse(String text) {
         String[] parts = text.split(" ", 2);
         return new DesiredEngine(parts[0], parts.length == 2 ? parts[1] : "");
     }
 
-    /** Returns the stored form. */
+    /** Returns the text that is saved in the machine's directory: the version and the source, separated by a space. */
     String format() {
         return (version + " " + source).strip();
     }
 
     /**
-     * Returns the latest version from the package source that the host's engine was installed from. Docker Machine
-     * installed Docker's own packages on every system, and the distribution's packages cannot upgrade those.
+     * Returns the latest version from the package source that the host's engine was installed from. The source matters
+     * because Docker Machine always installed Docker's own packages, which cannot be upgraded with the distribution's
+     * packages.
      *
      * @param host the host's name, for messages
      * @param id the ID of the remote operation, which must be unique for each call

@@ -45,7 +45,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     <T> T query(MachineConfig machine, Query<T> query) {
         Ownership owner = new Ownership("machine", machine.lineage());
         Path directory = context.store().directory(machine.name());
-        // docker-machine prints no driver progress for hosts that it only registers.
+        // docker-machine prints no driver progress for existing hosts that it adopts.
         boolean quiet = mapping.driver(machine).adopts();
         Site site = new Site(owner, directory, directory, mapping.settings(machine), line -> {
             if (!quiet) {
@@ -80,7 +80,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         if (driver instanceof StatusReporter reporter) {
             return query(machine, reporter::state);
         }
-        // A driver that adopts hosts finds them whether they are up or not.
+        // A driver that adopts existing hosts also finds hosts that are down, so probe the SSH port.
         boolean running = find(machine)
                 .endpoint()
                 .filter(ssh -> !driver.adopts() || TcpPortCheck.isOpen(ssh.address(), ssh.port()))

@@ -10,11 +10,11 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 
 /**
- * Translates one docker-machine driver to skep's {@link Driver} API: flags and environment variables to {@code config.json}, and
- * {@code config.json} to driver settings. {@link MachineLifecycle} does the rest.
+ * Adapts one docker-machine driver to skep's {@link Driver} API. A mapping converts flags and environment variables to
+ * {@code config.json}, and {@code config.json} to driver settings. {@link MachineLifecycle} then calls the driver.
  *
- * <p>To run another docker-machine driver on one of skep's own, implement the abstract methods and add a case to
- * {@link MachineDrivers#named}. {@link VirtualBoxMapping} is the model.
+ * <p>To back another docker-machine driver with one of skep's own drivers, implement this interface and add a case to
+ * {@link MachineDrivers#named}. See {@link VirtualBoxMapping} for an example.
  */
 public interface DriverMapping extends AutoCloseable {
     /** The block of {@code config.json} that belongs to the driver. */
@@ -29,10 +29,13 @@ public interface DriverMapping extends AutoCloseable {
     /** Returns the driver that manages the machine. */
     Driver driver(MachineConfig machine);
 
-    /** Converts the machine's config to settings for that driver. */
+    /** Converts the machine's config to settings for its {@link #driver}. */
     Entries settings(MachineConfig machine);
 
-    /** Copies settings that were changed outside skep into the config, so that starting the machine does not undo them. */
+    /**
+     * Copies settings that were changed outside of skep into the config, so that starting the machine does not revert
+     * them.
+     */
     default void refresh(MachineConfig machine, Entries actual) {}
 
     /** Returns the SSH endpoint to store for a running host. */
@@ -53,7 +56,7 @@ public interface DriverMapping extends AutoCloseable {
         return true;
     }
 
-    /** Releases what {@link #configure} opened. */
+    /** Releases the resources that {@link #configure} acquired, such as a plugin process. */
     @Override
     default void close() {}
 }

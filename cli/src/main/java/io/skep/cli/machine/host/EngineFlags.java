@@ -86,9 +86,9 @@ final class EngineFlags {
 
     private static Stream<String> values(List<String> options, Set<String> names) {
         return options.stream()
-                .map(each -> each.replaceFirst("^--?", "").split("=", 2))
-                .filter(each -> each.length == 2 && names.contains(each[0]))
-                .map(each -> each[1]);
+                .map(option -> option.replaceFirst("^--?", "").split("=", 2))
+                .filter(parts -> parts.length == 2 && names.contains(parts[0]))
+                .map(parts -> parts[1]);
     }
 
     /**

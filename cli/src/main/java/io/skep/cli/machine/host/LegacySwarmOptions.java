@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets the options that {@code create --swarm} stores for a member of a legacy Swarm. */
+/**
+ * Interprets the options that {@code create --swarm} stores for a member of a legacy Swarm, the standalone product that
+ * preceded swarm mode.
+ */
 public final class LegacySwarmOptions {
     private static final String OPTIONS = "HostOptions";
     private static final String SWARM = "SwarmOptions";

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The store, certificates, environment and output streams of a running docker-machine command. */
+/**
+ * Gives a running docker-machine command access to the machine store, its certificates, the environment and the output
+ * streams.
+ */
 public interface MachineContext {
     /** Returns the name the program was invoked by, for hints in messages. */
     String program();
@@ -51,7 +54,10 @@ public interface MachineContext {
         return commandContext().err();
     }
 
-    /** Returns the path given by a global TLS flag, or else the file of that name in the store. */
+    /**
+     * Returns the path given by a global TLS flag. If the flag is not set, returns the path of {@code file} in the
+     * store's certificate directory.
+     */
     default Path certificate(String flag, String file) {
         String path = globals().text(flag);
         return path.isEmpty()

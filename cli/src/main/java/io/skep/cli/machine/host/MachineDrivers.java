@@ -38,7 +38,10 @@ public record MachineDrivers(MachineContext context) {
         return new PluginMapping(name, context, plugins);
     }
 
-    /** Returns the reader for a machine: the topology for one of its hosts, otherwise the machine's driver. */
+    /**
+     * Returns the status reader for a machine. A host of a topology is read from that topology's state, and any other
+     * machine through its driver.
+     */
     public MachineReader reader(MachineConfig machine) {
         return context.topology()
                 .filter(_ -> TopologyMachines.isTopologyHost(machine))
@@ -46,12 +49,15 @@ public record MachineDrivers(MachineContext context) {
                 .orElseGet(() -> new DriverClient(context, mapping(machine)));
     }
 
-    /** Returns the operations that change a machine of the store. */
+    /** Returns the operations that create, start, stop and remove a machine in the store. */
     public MachineLifecycle lifecycle(MachineConfig machine) {
         return new MachineLifecycle(context, mapping(machine), machine);
     }
 
-    /** A machine that a plugin created stays with that plugin, even if skep has a driver of the same name. */
+    /**
+     * Returns the mapping for an existing machine. A machine that a plugin created keeps using that plugin, even if
+     * skep has a driver of the same name.
+     */
     private DriverMapping mapping(MachineConfig machine) {
         return machine.hasLineage() ? named(machine.driverName()) : dockerMachineDriver(machine.driverName());
     }

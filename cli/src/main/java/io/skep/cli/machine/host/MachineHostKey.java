@@ -45,7 +45,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         context.store().write(file(), lines + "\n");
     }
 
-    /** Stores the host key that the machine was given when it was created. */
+    /** Stores the public host key that the driver reported when it created the machine. */
     void store(MachineAccess access, String line) {
         context.store().write(file(), access.knownHostsName() + " " + line + "\n");
     }

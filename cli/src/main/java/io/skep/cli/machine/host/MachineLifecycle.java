@@ -16,7 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Creates, powers and removes one machine through its {@link Driver}, and keeps its {@code config.json} up to date. */
+/**
+ * Creates, starts, stops and removes one machine through its {@link Driver}, and keeps its {@code config.json} up to
+ * date.
+ */
 public final class MachineLifecycle {
     private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -94,7 +97,10 @@ public final class MachineLifecycle {
         power(Power.KILLED, "kill", "killed");
     }
 
-    /** Restarts the machine in the best way that its driver supports, and waits for its engine. */
+    /**
+     * Restarts the machine and waits for its engine. Uses the driver's restart operation if it has one, otherwise stops
+     * and starts the machine, and as a last resort reboots it over SSH.
+     */
     public void restart() throws InterruptedException {
         if (driver instanceof Restartable restartable) {
             client.run(machine, restartable::restart);
@@ -131,7 +137,10 @@ public final class MachineLifecycle {
                         : "hosts without a driver cannot be " + participle);
     }
 
-    /** Checks the port only: {@code env} reports a certificate that does not match a new address. */
+    /**
+     * Waits until the engine's port is open. Does not verify TLS, because the certificate may not cover a new address;
+     * the {@code env} command reports that problem.
+     */
     private void awaitEngine() throws InterruptedException {
         new MachineHostKey(context, machine).updateAddress(client.access(machine));
         URI engine = URI.create(client.url(machine));
@@ -143,7 +152,7 @@ public final class MachineLifecycle {
 
     private void rebootOverSsh() throws InterruptedException {
         new MachineProvisioner(context, machine).reboot();
-        // The host keeps answering for a moment before it goes down.
+        // The host keeps responding briefly before it shuts down.
         Thread.sleep(POLL_INTERVAL.multipliedBy(3));
         await(
                 () -> state() == MachineState.RUNNING && engineAcceptsClient(),

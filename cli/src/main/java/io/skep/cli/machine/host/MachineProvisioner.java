@@ -39,22 +39,21 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
             echo "$1" > /etc/hostname && { grep -qx "127.0.1.1 $1" /etc/hosts || printf '\\n127.0.1.1 %s\\n' "$1" >> /etc/hosts; }""";
     private static final Address HOST = Address.of("host", MachineTopology.HOST);
 
-    /** Brings the machine in line with its stored config. */
+    /** Provisions the machine so that it matches its stored config. */
     public void apply() throws InterruptedException {
-        apply(readSetting("renewal"), storedEngine());
+        applyTopology(readSetting("renewal"), storedEngine());
     }
 
     /** Provisions the machine with a new key and certificate for the engine. */
     public void renewCertificates() throws InterruptedException {
-        apply(context.commandContext().pace().now().toString(), storedEngine());
+        applyTopology(context.commandContext().pace().now().toString(), storedEngine());
     }
 
     /** Provisions the machine with the latest engine that its package repositories offer. */
     public void upgrade() throws InterruptedException {
         requireSsh();
         String id = "newest-engine-" + context.commandContext().pace().now().toEpochMilli();
-        apply(
-                readSetting("renewal"),
+        applyTopology(readSetting("renewal"),
                 withConnection(connection -> DesiredEngine.latest(machine.name(), connection, id)));
     }
 
@@ -65,7 +64,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
             try {
                 connection.run(REBOOT);
             } catch (RemoteException e) {
-                // The host went down before it could respond, which is what the command asked for.
+                // Expected: the reboot can drop the connection before the host responds.
             }
             return machine;
         });
@@ -90,8 +89,8 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     /**
-     * Returns the host's outputs, which say how to connect to it. If Docker Machine created the host and skep has never
-     * provisioned it, first adds it to the state without changing it.
+     * Returns the host resource's outputs, which contain its connection details. If Docker Machine created the host and
+     * skep has never provisioned it, first adds the host to the state without changing it.
      */
     private Entries hostOutputs() throws InterruptedException {
         if (storedHostOutputs().isEmpty()) {
@@ -108,13 +107,13 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
                 .map(ResourceState::outputs);
     }
 
-    private void apply(String renewal, DesiredEngine engine) throws InterruptedException {
+    private void applyTopology(String renewal, DesiredEngine engine) throws InterruptedException {
         requireSsh();
         writeTopology(renewal, engine);
         writeSetting("renewal", renewal);
         writeSetting("version", engine.format());
         if (readSetting("prepared").isEmpty()) {
-            // The machine's address may differ from the one in the state.
+            // Apply the host resource first, because the machine's address may differ from the one in the state.
             runSkep("apply", "-target=" + HOST);
             setHostname();
             Optional<InstallUrl> script = InstallUrlOption.of(machine).script();

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param access the machine's connection details
  * @param caFiles the paths of the store's CA certificate and CA key, in that order
  * @param directory the machine's directory, which holds its SSH key and host keys
- * @param renewalToken a token that causes a new engine certificate whenever it changes; initially empty
- * @param desiredEngine the engine version that the machine was upgraded to; without one, the installed engine is kept or the
- *     packaged one is installed
+ * @param renewalToken a token that causes a new engine certificate to be issued whenever it changes; initially empty
+ * @param desiredEngine the engine version that the machine was upgraded to; if that version is empty, an installed
+ *     engine is kept, and otherwise the packaged version is installed
  */
 public record MachineTopology(
         MachineConfig machine,
@@ -86,7 +86,7 @@ public record MachineTopology(
                         ? "none"
                         : desiredEngine.source());
         if (machine.hasLineage() && machine.driverName().equals(VirtualBoxMapping.NAME)) {
-            // As on boot2docker, scripts can run docker over ssh without sudo.
+            // Let scripts run docker over ssh without sudo, as they could on boot2docker.
             putIfNotEmpty(engine, "users", List.of(access.user()));
         }
         List<String> flags = machine.list("HostOptions", "EngineOptions", "ArbitraryFlags");

@@ -68,7 +68,7 @@ final class NoneMapping implements DriverMapping {
             return new Found(url, true, Optional.empty(), Optional.empty(), Entries.NONE);
         }
 
-        /** The engine was only registered, so there is nothing to destroy. */
+        /** Does nothing, because the engine was only registered and not created. */
         @Override
         public void destroy(Site site, HostTag tag) {}
 

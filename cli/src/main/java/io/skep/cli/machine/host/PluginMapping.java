@@ -26,7 +26,10 @@ final class PluginMapping implements DriverMapping {
     private final MachineContext context;
     private final Plugins plugins;
 
-    /** The process configured for a new machine. It must also create it, because a plugin may keep flag values only in memory. */
+    /**
+     * The plugin process that was configured for a new machine. The same process must create the machine, because a
+     * plugin may keep flag values only in memory.
+     */
     private Optional<Plugin> configuredPlugin = Optional.empty();
 
     PluginMapping(String name, MachineContext context, Plugins plugins) {
@@ -61,7 +64,9 @@ final class PluginMapping implements DriverMapping {
         return new StoredPluginDriver(context, plugins, machine, configuredPlugin);
     }
 
-    /** A plugin reads its own block of {@code config.json}, which skep does not interpret. */
+    /**
+     * Returns no settings, because a plugin reads its own block of {@code config.json}, which skep does not interpret.
+     */
     @Override
     public Entries settings(MachineConfig machine) {
         return Entries.NONE;
@@ -98,23 +103,23 @@ final class PluginMapping implements DriverMapping {
     }
 
     /**
-     * Returns what docker-machine sends to a plugin: the values of the flags that all drivers share, and of the
-     * plugin's own flags.
+     * Returns the options that docker-machine sends to a plugin: the values of the flags that all drivers share, and of
+     * the plugin's own flags.
      */
     private Entries options(ParsedArguments arguments, List<PluginFlag> pluginFlags) {
         Entries options = Entries.NONE;
         for (MachineFlag flag : context.commandFlags()) {
-            options = options.with(flag.name(), value(arguments, flag).toEntries());
+            options = options.with(flag.name(), sharedFlagValue(arguments, flag).toEntries());
         }
         for (PluginFlag flag : pluginFlags) {
             options = options.with(
                     flag.name(),
-                    flag.encode(value(arguments, flag, context.commandContext().environment())));
+                    flag.encode(pluginFlagValue(arguments, flag, context.commandContext().environment())));
         }
         return options;
     }
 
-    private static GobInterfaceValue value(ParsedArguments arguments, MachineFlag flag) {
+    private static GobInterfaceValue sharedFlagValue(ParsedArguments arguments, MachineFlag flag) {
         return switch (flag.kind()) {
             case TEXT -> new GobInterfaceValue("string", Values.text(arguments.text(flag.name())));
             case NUMBER -> new GobInterfaceValue("int", Values.number(arguments.number(flag.name())));
@@ -124,7 +129,7 @@ final class PluginMapping implements DriverMapping {
     }
 
     /** Returns the value from the command line, else from the environment, else the default. */
-    private static Value value(ParsedArguments arguments, PluginFlag flag, Map<String, String> environment) {
+    private static Value pluginFlagValue(ParsedArguments arguments, PluginFlag flag, Map<String, String> environment) {
         List<String> explicit = arguments.explicitValues(flag.name());
         if (explicit.isEmpty()) {
             return flag.fromEnvironment(environment).orElse(flag.defaultValue());

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Manages the certificate authority and client certificate that all machines in a store share. They are created with
- * the first machine and replaced only on request.
+ * Manages the certificate authority and client certificate that all machines in Docker Machine's store share. They are
+ * created with the first machine and replaced only on request.
  *
  * @param context the running command, which supplies the store and the TLS flags
  */
@@ -65,8 +65,8 @@ public record StoreCertificates(MachineContext context) {
     }
 
     /**
-     * Replaces expired certificates, as Docker Machine does. A valid CA is kept, because a new one would make every
-     * machine that this command does not name unreachable.
+     * Replaces expired certificates, as Docker Machine does. A valid CA is kept, because replacing it would make all
+     * machines unreachable except those whose certificates are being regenerated.
      */
     public void renewExpired() throws InterruptedException {
         withLock(() -> {

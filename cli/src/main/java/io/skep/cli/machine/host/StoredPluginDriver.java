@@ -30,11 +30,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The {@link Driver} of one plugin machine in the store. The plugin's state is the {@code Driver} block of {@code config.json}, as in
- * docker-machine. Until the host is complete, a {@code Making} block, which docker-machine ignores, holds the plugin's options and the process
- * that is creating the host, so that an interrupted creation can be cleaned up and repeated.
+ * Implements {@link Driver} for one machine that a docker-machine plugin manages. As in docker-machine, the plugin's
+ * state is stored in the {@code Driver} block of {@code config.json}.
  *
- * @param configuredPlugin the process that was configured for this machine, if the machine is new
+ * <p>While the host is being created, the file also has a {@code Making} block, which docker-machine ignores. That
+ * block holds the plugin's options and identifies the plugin process, so that an interrupted creation can be cleaned up
+ * and retried.
+ *
+ * @param configuredPlugin the plugin process that was configured for this machine, if the machine is new
  */
 record StoredPluginDriver(
         MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configuredPlugin)
@@ -91,7 +94,10 @@ record StoredPluginDriver(
                 machine.name(), endpoint.isPresent() && !isPending(), endpoint, Optional.empty(), Entries.NONE);
     }
 
-    /** A plugin cannot resume a creation, so a partial host is replaced. A complete host is left as it is, even if stopped. */
+    /**
+     * Creates the host. A partially created host is replaced, because a plugin cannot resume a creation. A fully
+     * created host is left unchanged, even if it is stopped.
+     */
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         if (!isPending()) {
@@ -139,7 +145,8 @@ record StoredPluginDriver(
             return;
         }
         if (isPending()) {
-            // Only the process that an interrupted run left behind may know what the cloud created.
+            // An interrupted run may have left its plugin process running. That process may hold the only record of the
+            // cloud resources that were created.
             plugins.terminateOrphan((Entries) JsonDecoder.decode(machine.text(PENDING, PROCESS)))
                     .ifPresentOrElse(this::save, this::warnOfOrphan);
         }

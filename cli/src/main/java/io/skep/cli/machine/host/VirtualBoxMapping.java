@@ -108,7 +108,10 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
         Values.longOf(actual, "memory").ifPresent(bytes -> machine.put(bytes >> 20, BLOCK, "Memory"));
     }
 
-    /** Returns the host-only address, which scripts expect, instead of the port that is forwarded from loopback. */
+    /**
+     * Returns an endpoint with the machine's host-only network address, which scripts expect, instead of the loopback
+     * address and forwarded port.
+     */
     @Override
     public Endpoint endpoint(Found host) {
         Endpoint ssh = host.endpoint().orElseThrow();

@@ -1,4 +1,7 @@
-/** Runs machines on the Driver API, with one mapping per docker-machine driver, and provisions their engines. */
+/**
+ * Manages machines through skep's Driver API, with one mapping for each docker-machine driver, and provisions their
+ * engines.
+ */
 @NullMarked
 package io.skep.cli.machine.host;
 

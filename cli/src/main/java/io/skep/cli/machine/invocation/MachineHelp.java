@@ -22,7 +22,7 @@ public final class MachineHelp {
     }
 
     /** Prints the top-level help: the global flags and the list of commands. */
-    public void print(List<MachineFlag> globals, List<MachineCommand> commands) {
+    public void printOverview(List<MachineFlag> globals, List<MachineCommand> commands) {
         out.println("Usage: " + program + " [OPTIONS] COMMAND [arg...]");
         out.println();
         out.println("Create and manage machines running Docker.");

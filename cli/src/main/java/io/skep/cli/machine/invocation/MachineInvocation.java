@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One run of a command: its parsed arguments, its environment and the machines that it targets.
+ * One run of a docker-machine command: its parsed arguments, its environment and the machines that it targets.
  *
  * @param program the name the program was invoked by, for hints in messages
  * @param globals the flags before the command name
@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param arguments the arguments after the command name
  * @param commandLine the full command line, starting with the program name
  * @param commandContext the streams and environment of the process
- * @param topology the directory of the topology whose hosts are available along with the store's machines; empty if
- *     only the store is used
+ * @param topology the directory of the topology whose hosts are available along with the machines in Docker Machine's
+ *     store; empty if only the store is used
  */
 public record MachineInvocation(
         String program,

@@ -39,8 +39,8 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
     }
 
     /**
-     * Returns the lineage that one of skep's own drivers tagged the host with, or an empty string for all other
-     * machines.
+     * Returns the lineage: the unique ID that skep's own drivers tag a host with, so that they can find it again.
+     * Returns an empty string if a docker-machine driver manages the machine.
      */
     public String lineage() {
         return text("Driver", LINEAGE);
@@ -54,7 +54,10 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
         return !lineage().isEmpty();
     }
 
-    /** Gives a new machine a lineage of its own. It is stored before the host is created, so an interrupted run can be resumed. */
+    /**
+     * Assigns a random lineage to a new machine. The config is saved before the host is created, so that an interrupted
+     * run can find the host and resume.
+     */
     public void assignLineage() {
         put(UUID.randomUUID().toString(), "Driver", LINEAGE);
     }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts a {@code config.json} to this store, regardless of which tool wrote it and where. */
+/**
+ * Checks the version of a machine's {@code config.json}, and corrects its paths if it was written in a store at another
+ * location.
+ */
 final class MachineConfigMigration {
     private MachineConfigMigration() {}
 

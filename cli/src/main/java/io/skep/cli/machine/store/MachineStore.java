@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
- * Docker Machine's store: {@code machines/NAME/} with each machine's {@code config.json} and other files, and {@code
- * certs/}. Files are replaced atomically, so a killed run leaves either the old or the new version.
+ * Docker Machine's storage directory, called the store. {@code machines/NAME/} holds each machine's {@code config.json}
+ * and other files, and {@code certs/} holds the shared certificates. Files are replaced atomically, so a killed run
+ * leaves either the old or the new version.
  *
  * @param root the absolute path of the store, {@code ~/.docker/machine} by default
  */
@@ -79,7 +80,7 @@ public record MachineStore(Path root) {
         write(directory(machine.name()).resolve("config.json"), GoJson.pretty(machine.document()));
     }
 
-    /** Atomically writes a file in the store that only its owner can read. */
+    /** Atomically writes a file in the store, and makes it readable only by its owner. */
     public void write(Path file, String text) {
         createParentDirectory(file);
         AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));

@@ -34,7 +34,11 @@ public final class GoTemplate {
         return new GoTemplate(new GoTemplateParser(text).parse(), true);
     }
 
-    /** Renders the template with the given value as dot. */
+    /**
+     * Renders the template.
+     *
+     * @param dot the data that the template refers to as {@code .}, which Go calls dot
+     */
     public String render(@Nullable Object dot) {
         Map<String, @Nullable Object> variables = new HashMap<>();
         variables.put("$", dot);
@@ -114,7 +118,7 @@ public final class GoTemplate {
         Optional<Object> piped = Optional.empty();
         boolean first = true;
         for (Command command : pipeline.commands()) {
-            piped = Optional.ofNullable(evaluate(command, first ? List.of() : List.of(piped), dot, variables));
+            piped = Optional.ofNullable(evaluateCommand(command, first ? List.of() : List.of(piped), dot, variables));
             first = false;
         }
         Object value = piped.orElse(null);
@@ -124,25 +128,24 @@ public final class GoTemplate {
         return value;
     }
 
-    private @Nullable Object evaluate(
-            Command command,
+    private @Nullable Object evaluateCommand(Command command,
             List<Optional<Object>> piped,
             @Nullable Object dot,
             Map<String, @Nullable Object> variables) {
         Operand first = command.operands().getFirst();
         if (first instanceof Operand.Function(String name)) {
             List<@Nullable Object> arguments = new ArrayList<>();
-            command.operands().stream().skip(1).forEach(each -> arguments.add(evaluate(each, dot, variables)));
-            piped.forEach(each -> arguments.add(each.orElse(null)));
+            command.operands().stream().skip(1).forEach(operand -> arguments.add(evaluateOperand(operand, dot, variables)));
+            piped.forEach(pipedValue -> arguments.add(pipedValue.orElse(null)));
             return GoTemplateFunctions.call(name, arguments);
         }
         if (command.operands().size() > 1 || !piped.isEmpty()) {
             throw new GoTemplateException("template: :1: can't give argument to non-function");
         }
-        return evaluate(first, dot, variables);
+        return evaluateOperand(first, dot, variables);
     }
 
-    private @Nullable Object evaluate(Operand operand, @Nullable Object dot, Map<String, @Nullable Object> variables) {
+    private @Nullable Object evaluateOperand(Operand operand, @Nullable Object dot, Map<String, @Nullable Object> variables) {
         return switch (operand) {
             case Operand.Literal(var value) -> value.orElse(null);
             case Operand.Field(var names) -> resolveFields(dot, names);

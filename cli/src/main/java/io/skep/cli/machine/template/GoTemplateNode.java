@@ -40,7 +40,9 @@ sealed interface GoTemplateNode {
         /** A string, number, boolean or nil constant. */
         record Literal(Optional<Object> value) implements Operand {}
 
-        /** A chain of fields of dot. An empty chain means dot itself. */
+        /**
+         * A chain of fields of the current value, which Go calls dot. An empty chain means the current value itself.
+         */
         record Field(List<String> names) implements Operand {}
 
         /** A variable, followed by an optional chain of fields. */

@@ -23,7 +23,7 @@ final class GoValueFormat {
             case null -> "<nil>";
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> sorted = new TreeMap<>();
-                map.forEach((name, each) -> sorted.put(String.valueOf(name), each));
+                map.forEach((name, element) -> sorted.put(String.valueOf(name), element));
                 yield sorted.entrySet().stream()
                         .map(each -> each.getKey() + ":" + formatNested(each.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));

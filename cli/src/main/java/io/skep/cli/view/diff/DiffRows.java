@@ -55,7 +55,7 @@ public final class DiffRows {
             return ofValue("-", name, before, forcesReplacement);
         }
         if (before instanceof Entries oldValue && after instanceof Entries newValue) {
-            return new DiffRow.Group("~", name, "{", changed(oldValue, newValue), "}", forcesReplacement);
+            return new DiffRow.Group("~", name, "{", changedEntries(oldValue, newValue), "}", forcesReplacement);
         }
         boolean multiLine = !ValueLayout.fitsOneLine(before) || !ValueLayout.fitsOneLine(after);
         if (multiLine && ValueLayout.isList(before) && ValueLayout.isList(after)) {
@@ -72,7 +72,7 @@ public final class DiffRows {
                 "~", name, ValueLayout.singleLine(before) + " -> " + ValueLayout.singleLine(after), forcesReplacement);
     }
 
-    private static List<DiffRow> changed(Entries before, Entries after) {
+    private static List<DiffRow> changedEntries(Entries before, Entries after) {
         SortedSet<String> keys = new TreeSet<>(before.entries().keySet());
         keys.addAll(after.entries().keySet());
         List<DiffRow> rows = new ArrayList<>();

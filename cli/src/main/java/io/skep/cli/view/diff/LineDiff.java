@@ -19,8 +19,8 @@ final class LineDiff {
     }
 
     /**
-     * Returns the diff of two sequences. {@code row} receives the symbol of each element, which is a space if the
-     * element is unchanged.
+     * Returns the diff of two sequences. {@code rowFactory} receives each element with its symbol, which is a space if
+     * the element is unchanged.
      */
     static <T> List<DiffRow> of(List<T> before, List<T> after, BiFunction<String, T, DiffRow> rowFactory) {
         int[][] common = commonLengths(before, after);

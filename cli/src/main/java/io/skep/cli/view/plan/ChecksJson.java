@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Builds the {@code checks} array of a plan document: resource conditions and check blocks, each with its status so
- * far.
+ * Builds the {@code checks} array of a plan document: resource conditions and check blocks, each with its status at
+ * plan time.
  */
 final class ChecksJson {
     private ChecksJson() {}

@@ -16,7 +16,11 @@ import java.util.stream.IntStream;
 final class OutputComparison {
     private final SecretDigest digests;
 
-    /** @param lineage the lineage of the state that the plan was created from */
+    /**
+     * Creates a comparison.
+     *
+     * @param lineage the lineage of the state that the plan was created from
+     */
     OutputComparison(String lineage) {
         this.digests = new SecretDigest(lineage);
     }

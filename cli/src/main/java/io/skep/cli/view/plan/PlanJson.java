@@ -19,7 +19,11 @@ import java.util.TreeMap;
 public final class PlanJson {
     private final String version;
 
-    /** @param version the skep version */
+    /**
+     * Creates a renderer.
+     *
+     * @param version the skep version to include in each document
+     */
     public PlanJson(String version) {
         this.version = version;
     }
@@ -27,7 +31,7 @@ public final class PlanJson {
     /**
      * Returns the output of {@code skep show -json FILE}.
      *
-     * @param prior the state, if it is still the one that the plan was created from
+     * @param prior the state that the plan was created from, or empty if it has changed since
      */
     public String renderPlan(Plan plan, Optional<State> prior) {
         return JsonWriter.toJson(planDocument(plan, prior));

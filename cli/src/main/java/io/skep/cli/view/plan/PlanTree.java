@@ -52,8 +52,8 @@ final class PlanTree {
     }
 
     /**
-     * Returns the changing dependency to nest a resource under: one with the same name and a different kind, or
-     * otherwise the last one.
+     * Returns the dependency to nest a resource under. Only dependencies that the plan changes are considered. Prefers
+     * one with the same name, such as an engine's host, and otherwise returns the last one.
      */
     private Optional<Address> findParent(Address address, Plan plan) {
         SortedSet<Address> dependencies = Optional.ofNullable(plan.desired().get(address))

@@ -45,7 +45,7 @@ public final class LiveProgress implements ProgressDisplay {
         running.track(event, clock.instant());
         switch (event) {
             case Event.RefreshStarted _, Event.RefreshFinished _, Event.StepStarted _, Event.ChangeCompleted _ -> {}
-            case Event.StepProgress line -> messages.persistentLine(line).ifPresent(this::draw);
+            case Event.StepProgress progress -> messages.persistentLine(progress).ifPresent(this::draw);
             case Event.StepCompleted done -> draw(messages.done(done));
             case Event.StepFailed failed -> draw(messages.failed(failed));
             case Event.Stopping stopping -> draw(messages.stopping(stopping));

@@ -33,7 +33,7 @@ public final class PlainProgress implements ProgressDisplay {
         switch (event) {
             case Event.RefreshStarted _ -> refreshShownAt = refreshShownAt.equals(Instant.MAX) ? now : refreshShownAt;
             case Event.RefreshFinished _, Event.ChangeCompleted _ -> {}
-            case Event.StepProgress line -> messages.persistentLine(line).ifPresent(this::printLine);
+            case Event.StepProgress progress -> messages.persistentLine(progress).ifPresent(this::printLine);
             case Event.StepStarted started -> printLine(messages.started(started));
             case Event.StepCompleted done -> printLine(messages.done(done));
             case Event.StepFailed failed -> printLine(messages.failed(failed));
