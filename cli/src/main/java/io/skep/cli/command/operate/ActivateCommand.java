@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "activate",
         description = {
-            "Let drained hosts receive tasks again.",
+            "Make drained hosts available for scheduling again.",
             "Running tasks do not move back: use skep rebalance for that."
         },
         footer = "  skep activate worker-1")
@@ -72,7 +72,8 @@ public final class ActivateCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns a note about the nodes whose configured availability is not active, because the next apply reverts them.
+     * Returns a note about the nodes for which the topology sets an availability other than {@code active}. The next
+     * apply reverts those nodes to the configured availability.
      */
     private static String driftNote(Topology topology, List<Address> nodes) {
         List<String> drifted = nodes.stream()

@@ -17,12 +17,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Releases a state lock that its holder will never release. */
+/**
+ * Releases a stale state lock, such as one left by a crashed run. Also releases a lock that the backend's server holds.
+ */
 @Command(
         name = "force-unlock",
         description = {
             "Release a stale lock on the state.",
-            "If the run that held the lock is still alive, it can no longer write to the state."
+            "If the process that held the lock is still running, it can no longer write to the state."
         },
         footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
 public final class ForceUnlockCommand implements Callable<Integer> {

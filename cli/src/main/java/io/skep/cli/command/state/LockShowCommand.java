@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** Shows who holds the state lock, without waiting for it. */
 @Command(
         name = "show",
-        description = "Show who holds the lock, and whether that run is alive.",
+        description = "Show the lock holder and whether it is still running.",
         footer = "  skep lock show -json")
 public final class LockShowCommand implements Callable<Integer> {
     @Spec
@@ -68,8 +68,8 @@ public final class LockShowCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the server's own lock, or empty with a warning if the query fails. Unlike reading the lease, the query
-     * needs write access.
+     * Returns the lock that the backend's server holds, which is separate from skep's lease. If the query fails, prints
+     * a warning and returns empty. Unlike reading the lease, this query needs write access.
      */
     private static Optional<ServerLock> serverLock(Leases leases, SkepCommand skep) {
         try {

@@ -10,12 +10,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lists the stored generations of the state. */
+/** Lists the state's generations, which are the versions of it that the backend has kept. */
 @Command(
         name = "generations",
         description = {
             "List the stored generations of the state, newest last.",
-            "skep recover -generation returns to one."
+            "To restore one, run skep recover -generation=N."
         },
         footer = "  skep state generations")
 public final class StateGenerationsCommand implements Callable<Integer> {

@@ -79,7 +79,7 @@ public final class WorkspaceCommand extends ParentCommand {
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(
                             names = "--force",
-                            description = "Delete it even if it has resources. They keep running, unmanaged.")
+                            description = "Delete the workspace even if it has resources. They keep running, unmanaged.")
                     boolean force,
             @Mixin LockOptions lock,
             @Mixin VariableOptions variables)

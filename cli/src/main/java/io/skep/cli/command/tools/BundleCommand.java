@@ -30,11 +30,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Packs everything that a topology's hosts need without network access into one file. Contacts no host. */
+/** Packs the engine and the images that air-gapped hosts need into one file. Contacts no host. */
 @Command(
         name = "bundle",
         description = {
-            "Pack an engine and images for hosts with no network.",
+            "Bundle an engine and images for air-gapped hosts.",
             "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."
         },
         footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         description = {
-            "Write a topology, from an example or for existing hosts.",
+            "Create a topology from an example or for existing hosts.",
             "Unlike Terraform, skep needs no init before plan. It connects to no host and overwrites no file. An example adds its patterns to .gitignore."
         },
         footer = {
@@ -157,8 +157,8 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns whether no visible argument was given, as in Terraform's {@code init}, which pipelines run before every
-     * plan.
+     * Returns whether the command has no arguments other than hidden flags. Pipelines written for Terraform run {@code
+     * init} this way before every plan.
      */
     private boolean hasNoArguments() {
         return spec.commandLine().getParseResult().matchedArgs().stream().allMatch(ArgSpec::hidden);
