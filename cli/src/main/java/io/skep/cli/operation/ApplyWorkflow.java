@@ -12,6 +12,7 @@ import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.plans.apply.ReadContext;
@@ -121,7 +122,7 @@ public final class ApplyWorkflow {
             // Only warn: the cluster is unaffected, and these files are just a convenience.
             session.reporter().hint("Warning: " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));
         }
-        session.reporter().diagnostics(result.warnings(), TopologySources.of(plan));
+        session.reporter().diagnostics(result.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
         if (result.isComplete()) {
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
@@ -163,7 +164,7 @@ public final class ApplyWorkflow {
 
     private void checkSwarm(Plan plan, ReadContext context) throws InterruptedException {
         List<Diagnostic> diagnostics = SwarmPreflight.check(plan, context);
-        session.reporter().diagnostics(diagnostics, TopologySources.of(plan));
+        session.reporter().diagnostics(diagnostics, TopologySources.of(plan), HostMessages.forPlan(plan));
         if (diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR)) {
             throw new PreflightFailure("This plan would fail partway, for the reasons above. Nothing was changed.");
         }

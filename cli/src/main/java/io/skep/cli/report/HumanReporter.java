@@ -3,6 +3,7 @@ package io.skep.cli.report;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
+import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.diff.OutputView;
 import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.PlanDetail;
@@ -49,17 +50,30 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources) {
+        diagnostics(diagnostics, sources, HostMessages.forResources(List.of()));
+    }
+
+    @Override
+    public void diagnostics(List<Diagnostic> diagnostics, Sources sources, HostMessages hosts) {
         DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
-        for (Diagnostic diagnostic : diagnostics) {
+        for (HostMessages.HostGroup<Diagnostic> group : hosts.groupWarnings(diagnostics)) {
+            Diagnostic diagnostic = group.first();
             if (diagnostic.severity() == Severity.ERROR) {
                 display.close();
                 err.println(renderer.render(diagnostic));
                 err.flush();
             } else if (compactWarnings) {
                 display.print(style.bold(style.yellow("Warning:")) + " " + diagnostic.summary()
-                        + diagnostic.subject().map(range -> " (" + range + ")").orElse(""));
+                        + diagnostic.subject().map(range -> " (" + range + ")").orElse("")
+                        + group.otherHostsAfter(". "));
             } else {
-                display.print(renderer.render(diagnostic));
+                display.print(renderer.render(new Diagnostic(
+                        diagnostic.severity(),
+                        diagnostic.summary(),
+                        diagnostic.detail() + group.otherHostsAfter("\n"),
+                        diagnostic.subjectOrNull(),
+                        diagnostic.values(),
+                        diagnostic.hintOrNull())));
             }
         }
     }
@@ -71,7 +85,7 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void plan(Plan plan, SortedMap<String, Value> priorOutputs) {
-        diagnostics(plan.warnings(), TopologySources.of(plan));
+        diagnostics(plan.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
         display.print(PlanView.render(plan, priorOutputs, style, detail));
     }
 

@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import io.skep.cli.view.HostMessages;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.provision.doctor.Finding;
@@ -20,7 +21,9 @@ public record PreflightReporter(Reporter reporter) implements HostPreflight.Repo
     @Override
     public void report(List<Finding> findings) {
         reporter.diagnostics(
-                findings.stream().map(PreflightReporter::toDiagnostic).toList(), Sources.NONE);
+                findings.stream().map(PreflightReporter::toDiagnostic).toList(),
+                Sources.NONE,
+                HostMessages.forFindings(findings));
     }
 
     private static Diagnostic toDiagnostic(Finding finding) {

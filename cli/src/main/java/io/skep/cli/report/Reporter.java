@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.drivers.price.FleetCost;
@@ -18,6 +19,11 @@ public interface Reporter extends AutoCloseable {
 
     /** Reports errors and warnings. */
     void diagnostics(List<Diagnostic> diagnostics, Sources sources);
+
+    /** Reports diagnostics about the given hosts. Text output prints a warning that holds for several only once. */
+    default void diagnostics(List<Diagnostic> diagnostics, Sources sources, HostMessages hosts) {
+        diagnostics(diagnostics, sources);
+    }
 
     /** Reports the exception that aborted the command. The exception is also printed to standard error. */
     void failed(RuntimeException failure);

@@ -1,5 +1,6 @@
 package io.skep.cli.view;
 
+import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.resource.Address;
@@ -67,7 +68,7 @@ record CertificateSummary(RefreshResult refresh) {
         return Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CERTIFICATE);
     }
 
-    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */
+    /** Returns the message for a status. */
     private static String describe(Address address, String status) {
         String subject = switch (address.kind()) {
             case "engine" -> "The certificate of the engine on " + address.label();
@@ -77,10 +78,8 @@ record CertificateSummary(RefreshResult refresh) {
         boolean startsWithVerb = status.matches("(ends|expired|lacks|trusts) .*");
         String predicate = address.kind().equals("tls") && !startsWithVerb
                 ? ": " + status
-                : startsWithVerb
-                        ? " " + status.replaceFirst("^ends ", "expires ").replaceFirst("^lacks ", "is missing ")
-                        : " is " + status;
-        return subject + predicate + ". Run `skep apply` to fix it.";
+                : startsWithVerb ? " " + status.replaceFirst("^lacks ", "is missing ") : " is " + status;
+        return subject + StatusWording.reword(predicate) + ". Run `skep apply` to fix it.";
     }
 
     /**

@@ -2,6 +2,7 @@ package io.skep.cli.view;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
+import io.skep.cli.view.diff.StatusWording;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.PortProbeResult;
@@ -47,14 +48,20 @@ public record DoctorView(
         if (findings.isEmpty()) {
             return text.append("\nNo problems found.").toString();
         }
-        findings.forEach(finding -> text.append('\n')
-                .append(finding.fatal() ? "Error: " : "Warning: ")
-                .append(finding.host().isEmpty() ? "" : finding.host() + ": ")
-                .append(finding.message())
-                .append(".\n  ")
-                .append(finding.remedy())
-                .append(".\n"));
+        HostMessages.forFindings(findings)
+                .group(findings, DoctorView::describe)
+                .forEach(group -> text.append('\n')
+                        .append(describe(group.first()))
+                        .append(group.otherHostsAfter("\n  "))
+                        .append('\n'));
         return text.toString().stripTrailing();
+    }
+
+    private static String describe(Finding finding) {
+        return (finding.fatal() ? "Error: " : "Warning: ")
+                + (finding.host().isEmpty() ? "" : finding.host() + ": ")
+                + (finding.check().equals("certificate") ? StatusWording.reword(finding.message()) : finding.message())
+                + ".\n  " + finding.remedy() + ".";
     }
 
     /** Returns the connectivity matrix of a port, with a row for each source and a column for each destination. */

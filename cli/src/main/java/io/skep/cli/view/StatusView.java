@@ -75,7 +75,12 @@ public final class StatusView {
                 .filter(change -> !CertificateSummary.isStatusOnlyChange(change) && !isStopped(change.address()))
                 .forEach(change -> problems.add(describeDrift(change)));
         text.append(problems.isEmpty() ? "\nNo drift.\n" : "\nNeeds attention:\n");
-        problems.forEach(problem -> text.append("- ").append(problem).append('\n'));
+        HostMessages.forResources(state.resources().keySet())
+                .group(problems, problem -> problem)
+                .forEach(group -> text.append("- ")
+                        .append(group.first())
+                        .append(group.otherHostsAfter("\n  "))
+                        .append('\n'));
         return text.toString().stripTrailing();
     }
 
@@ -259,7 +264,14 @@ public final class StatusView {
         return time.atOffset(ZoneOffset.UTC).toLocalDate().toString();
     }
 
-    private static String displayName(Address address) {
-        return address.name() + address.key().map(key -> "[" + key + "]").orElse("");
+    /** Returns the host's label, followed by its {@code name} attribute if that differs. Commands accept both. */
+    private String displayName(Address host) {
+        String label = host.current().label();
+        return label
+                + Values.textOf(refresh.context().outputs(host), "name")
+                        .filter(name -> !name.equals(label))
+                        .map(name -> " (" + name + ")")
+                        .orElse("")
+                + (host.isFormer() ? " (deposed)" : "");
     }
 }

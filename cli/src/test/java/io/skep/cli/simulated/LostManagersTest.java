@@ -54,7 +54,7 @@ class LostManagersTest {
         context.cut("m-2", Duration.ofHours(1));
 
         assertThat(runExpecting(1, "status"))
-                .contains("lost quorum: only 1 of its 3 managers responds (m[0])", "skep swarm recover");
+                .contains("lost quorum: only 1 of its 3 managers responds (m-0)", "skep swarm recover");
         assertThat(runExpecting(1, "plan")).contains("lost quorum", "skep swarm recover");
         assertThat(runExpecting(1, "apply", "-auto-approve")).contains("lost quorum");
     }
@@ -145,7 +145,7 @@ class LostManagersTest {
                 .contains("rejected the unlock key")
                 .doesNotContain("SWMKEY");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", key));
-        assertThat(runExpecting(0, "swarm", "unlock")).contains("is unlocked.").doesNotContain("SWMKEY");
+        assertThat(runExpecting(0, "swarm", "unlock")).contains("Unlocked m-").doesNotContain("SWMKEY");
         runExpecting(0, "plan", "-detailed-exitcode");
     }
 

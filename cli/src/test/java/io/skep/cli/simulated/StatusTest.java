@@ -118,6 +118,34 @@ class StatusTest {
     }
 
     @Test
+    void prints_a_warning_for_several_hosts_once_and_keeps_each_in_json() {
+        skep.type("apply", "-auto-approve");
+        skep.type("stop", "-all", "-auto-approve");
+
+        assertThat(skep.type("status").out())
+                .containsOnlyOnce("to start it.")
+                .contains("host.m[0] is stopped.", "The same applies to m-1, m-2.");
+        assertThat(skep.type("status", "-json").out()).contains("host.m[1] is stopped.", "host.m[2] is stopped.");
+    }
+
+    @Test
+    void shows_the_host_names_that_commands_accept() throws IOException {
+        Files.writeString(directory.resolve("db.hcl"), """
+                host "db" {
+                  name = "database"
+                  driver "simulated" {}
+                }
+                """);
+
+        assertThat(skep.type("apply", "-auto-approve").out()).contains("Initialize the swarm on m-0");
+        assertThat(skep.type("status").out())
+                .contains("\nm-1 ", "\ndb (database) ")
+                .doesNotContain("m[");
+        assertThat(skep.type("stop", "database", "-auto-approve").exit()).isZero();
+        assertThat(skep.type("status").out()).contains("host.db is stopped.");
+    }
+
+    @Test
     void reports_the_unfinished_changes_of_a_failed_apply() throws IOException {
         Files.writeString(
                 directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));

@@ -74,7 +74,7 @@ class TlsTest {
 
         Left planned = skep.type("plan");
         assertThat(planned.out())
-                .contains("rotation", "\"of the former authority\" -> \"valid\"")
+                .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
                 .contains("9 to change")
                 .contains("Engines will restart to load their certificates", "The containers on m-0, m-1, m-2");
         Left rotated = assertSuccess(skep.type("apply", "-auto-approve"));
@@ -86,7 +86,7 @@ class TlsTest {
         assertNoChanges();
 
         pace.pause(Duration.ofHours(25));
-        assertThat(skep.type("plan").out()).contains("the former one is trusted no longer");
+        assertThat(skep.type("plan").out()).contains("the overlap with the previous CA has ended");
         assertSuccess(skep.type("apply", "-auto-approve"));
         assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(2);
@@ -105,8 +105,9 @@ class TlsTest {
                 .contains("The certificate of client alice expires on");
         assertThat(skep.type("status", "-json").out())
                 .contains("\"certificate\":\"ends on 2027-01-01\",\"certificate_ends\":\"2027-01-01T");
-        assertThat(skep.type("doctor", "-no-ports").out()).contains("m-0: the engine's certificate ends on 2027-01-01");
-        assertThat(skep.type("plan").out()).contains("certificate = \"ends on 2027-01-01\" -> \"valid\"");
+        assertThat(skep.type("doctor", "-no-ports").out())
+                .contains("m-0: the engine's certificate expires on 2027-01-01");
+        assertThat(skep.type("plan").out()).contains("certificate = \"expires on 2027-01-01\" -> \"valid\"");
         assertSuccess(skep.type("apply", "-auto-approve"));
         assertNoChanges();
         assertThat(skep.type("status").out()).doesNotContain("The certificate of the engine");

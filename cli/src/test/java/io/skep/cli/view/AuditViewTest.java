@@ -31,7 +31,7 @@ class AuditViewTest {
                 CONTROL  RESULT  TITLE   REASON
                 2.2      pass    Apart   icc is false
                 7.5      fail    Locked  autolock is off
-                alpha: 1 pass, 1 fail, 0 not applicable, 0 by hand
+                alpha: 1 pass, 1 fail, 0 not applicable, 0 manual
 
                 Error: beta is unreachable: connection refused.""");
         assertThat(view.passes()).isFalse();
@@ -42,7 +42,7 @@ class AuditViewTest {
         assertThat(new AuditView(List.of(ALPHA), true).text()).isEqualTo("""
                 CONTROL  RESULT  TITLE   REASON
                 7.5      fail    Locked  autolock is off
-                alpha: 1 pass, 1 fail, 0 not applicable, 0 by hand""");
+                alpha: 1 pass, 1 fail, 0 not applicable, 0 manual""");
     }
 
     @Test

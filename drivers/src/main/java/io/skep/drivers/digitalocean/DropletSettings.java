@@ -47,7 +47,7 @@ record DropletSettings(Entries entries) {
                                     "user",
                                     new Type.Text(),
                                     Values.text(DEFAULT_USER),
-                                    "The SSH user; created if the image lacks it.")
+                                    "The SSH user; created if it does not exist in the image.")
                             .replacing(),
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     optional("backups", new Type.Bool(), "Whether to enable DigitalOcean's backups.")

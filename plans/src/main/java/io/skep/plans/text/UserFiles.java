@@ -126,7 +126,7 @@ public final class UserFiles {
     /** Returns the reason why a file cannot be read, without the file name. */
     public static String reason(IOException failure) {
         return switch (failure) {
-            case NoSuchFileException _ -> "there is no such file";
+            case NoSuchFileException _ -> "the file does not exist";
             case AccessDeniedException _ -> "permission denied";
             case FileSystemException other when other.getReason() != null -> other.getReason();
             default -> String.valueOf(failure.getMessage());

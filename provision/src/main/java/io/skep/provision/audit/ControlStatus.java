@@ -10,7 +10,7 @@ public enum ControlStatus {
     /** The host does not have what the control checks. */
     NOT_APPLICABLE("not applicable"),
     /** The control requires manual review. */
-    BY_HAND("by hand");
+    BY_HAND("manual");
 
     private final String label;
 

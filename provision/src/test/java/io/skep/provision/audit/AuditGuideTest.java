@@ -52,6 +52,6 @@ class AuditGuideTest {
         }
         AuditFacts manager = AuditFixtures.facts(
                 "info {'swarm':'active','manager':true,'security':['name=rootless']}; managers 10.0.0.5:2377");
-        return control.evaluator().apply(manager).status() == ControlStatus.BY_HAND ? "by hand" : "";
+        return control.evaluator().apply(manager).status() == ControlStatus.BY_HAND ? "manual" : "";
     }
 }

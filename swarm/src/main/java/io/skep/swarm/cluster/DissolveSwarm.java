@@ -8,7 +8,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -72,7 +71,7 @@ public record DissolveSwarm(Address address) implements Step {
         int serviceCount = engine.list(ApiPath.to("/services")).size();
         if (nodeCount > 1 || serviceCount > 0) {
             throw new RemoteException(
-                    "Cannot dissolve the swarm on " + ObjectNames.displayName(host) + ": it still has " + nodeCount
+                    "Cannot dissolve the swarm on " + host.label() + ": it still has " + nodeCount
                             + " nodes and " + serviceCount
                             + " services. Remove them first with `docker node rm` and `docker service rm`",
                     false);

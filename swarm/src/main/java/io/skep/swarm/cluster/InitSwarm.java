@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -40,7 +39,7 @@ public record InitSwarm(
 
     @Override
     public String title() {
-        return "Initialize the swarm on " + ObjectNames.displayName(host);
+        return "Initialize the swarm on " + host.label();
     }
 
     @Override
@@ -60,7 +59,7 @@ public record InitSwarm(
         }
         Membership membership = context.poll(
                 LEADER_TIMEOUT,
-                ObjectNames.displayName(host) + ": the new swarm did not elect a leader",
+                host.label() + ": the new swarm did not elect a leader",
                 () -> Optional.of(Membership.of(engine))
                         .filter(current -> current.manager()
                                 && !current.isLeaderless()
@@ -75,7 +74,7 @@ public record InitSwarm(
 
     private RemoteException alreadyInSwarm(String reason) {
         return new RemoteException(
-                ObjectNames.displayName(host) + " " + reason.strip()
+                host.label() + " " + reason.strip()
                         + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
                 false);
     }

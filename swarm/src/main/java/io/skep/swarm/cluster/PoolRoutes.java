@@ -8,7 +8,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import java.util.Optional;
 
 /**
@@ -34,7 +33,7 @@ final class PoolRoutes {
                 if (route.isPresent()
                         && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
                     throw new RemoteException(
-                            ObjectNames.displayName(host) + ": default_addr_pool " + pool
+                            host.label() + ": default_addr_pool " + pool
                                     + " overlaps the host's route to " + destination + " (" + line.strip()
                                     + "). Nodes would no longer reach that network, and the pool cannot"
                                     + " be changed after the swarm is initialized. Choose another pool",

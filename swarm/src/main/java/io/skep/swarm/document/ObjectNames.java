@@ -2,7 +2,7 @@ package io.skep.swarm.document;
 
 import io.skep.plans.resource.Address;
 
-/** Converts between resource addresses and the names used in Docker and in messages. */
+/** Converts between resource addresses and the names used in Docker. */
 public final class ObjectNames {
 
     private ObjectNames() {}
@@ -10,13 +10,6 @@ public final class ObjectNames {
     /** Returns the resource's name in Docker, such as {@code web}, or {@code web-a} for an instance. */
     public static String dockerName(Address address) {
         return address.plainName().replaceAll("[^\\w.-]", "");
-    }
-
-    /** Returns the name to use in messages, which is the address without its kind. */
-    public static String displayName(Address address) {
-        return (address.module().isEmpty() ? "" : address.module() + ".")
-                + address.name()
-                + address.key().map(key -> "[" + key + "]").orElse("");
     }
 
     /** Resolves the stored text of a reference, such as {@code web} or {@code web["a"]}, to an address. */

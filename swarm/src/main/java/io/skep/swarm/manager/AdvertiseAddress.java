@@ -7,7 +7,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import java.util.Optional;
 
 /**
@@ -35,7 +34,7 @@ public final class AdvertiseAddress {
         }
         String address = defaultAddress(context, host)
                 .orElseThrow(() -> new RemoteException(
-                        ObjectNames.displayName(host) + ": the host's address is unknown. Set advertise_addr", false));
+                        host.label() + ": the host's address is unknown. Set advertise_addr", false));
         return isIpAddress(address) ? address : resolveOnHost(context, host, address);
     }
 
@@ -57,7 +56,7 @@ public final class AdvertiseAddress {
         String[] fields = result.stdout().strip().split("\\s+", 2);
         if (!result.isSuccess() || !isIpAddress(fields[0]) || fields[0].isEmpty() || fields[0].startsWith("127.")) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": the host name " + name
+                    host.label() + ": the host name " + name
                             + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
                     false);
         }

@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.ApiPath;
 import java.util.Optional;
 
@@ -68,7 +67,7 @@ public final class Autolock {
 
     /** Returns the message for a locked manager that no other manager can unlock, without a final period. */
     public static String lockedMessage(Address host) {
-        return ObjectNames.displayName(host) + " is locked. Set " + KEY_VARIABLE
+        return host.label() + " is locked. Set " + KEY_VARIABLE
                 + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
     }
 }

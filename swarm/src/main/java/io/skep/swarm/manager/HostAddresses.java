@@ -6,7 +6,6 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.ObjectNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
                 addresses.add(new InterfaceAddress(matcher.group(1), matcher.group(2)));
             }
         });
-        return new HostAddresses(ObjectNames.displayName(host), addresses);
+        return new HostAddresses(host.label(), addresses);
     }
 
     /** Returns whether other hosts could reach the address, which excludes loopback and link-local addresses. */

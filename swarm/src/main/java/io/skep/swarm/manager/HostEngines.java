@@ -5,7 +5,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 
@@ -20,22 +19,22 @@ public final class HostEngines {
     /** Returns a read-only client for the engine. */
     public static EngineReader reader(ReadContext context, Address address)
             throws RemoteException, InterruptedException {
-        return new EngineReader(ObjectNames.displayName(address), context.connectReadOnly(address.as("host")));
+        return new EngineReader(address.label(), context.connectReadOnly(address.as("host")));
     }
 
     /** Returns a client that can modify the engine. */
     public static EngineApi api(ApplyContext context, Address address) throws RemoteException, InterruptedException {
-        return new EngineApi(ObjectNames.displayName(address), context.connect(address.as("host")));
+        return new EngineApi(address.label(), context.connect(address.as("host")));
     }
 
     /** Returns a client that can modify the engine over an existing connection. */
     public static EngineApi api(Connection connection, Address address) {
-        return new EngineApi(ObjectNames.displayName(address), connection);
+        return new EngineApi(address.label(), connection);
     }
 
     /** Returns a client that can modify an engine that was just read through {@code known}. */
     static EngineApi api(ApplyContext context, Address address, EngineReader known)
             throws RemoteException, InterruptedException {
-        return new EngineApi(ObjectNames.displayName(address), context.connect(address.as("host")), known);
+        return new EngineApi(address.label(), context.connect(address.as("host")), known);
     }
 }

@@ -1,22 +1,35 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the host that the user named, by its address or by its label if the label is unique. */
+/** Finds the host that the user named, by its address, its label or its {@code name} attribute. */
 public final class HostLookup {
 
     private HostLookup() {}
 
     /**
-     * Returns the matching host, or empty if none matches.
+     * Returns the host in the state with this address or label or, failing that, with this {@code name} attribute.
      *
      * @throws UserError if several hosts match
      */
-    public static Optional<Address> find(Collection<Address> hosts, String name) {
+    public static Optional<Address> find(ReadContext context, String name) {
+        return find(context.outputs("host").keySet(), name)
+                .or(() -> context.findByOutput("host", "name", name).stream()
+                        .filter(host -> !host.isFormer())
+                        .findFirst());
+    }
+
+    /**
+     * Returns the host with this address or label, or empty if none matches.
+     *
+     * @throws UserError if several hosts match
+     */
+    static Optional<Address> find(Collection<Address> hosts, String name) {
         List<Address> matches = hosts.stream()
                 .filter(host -> host.toString().equals(name) || host.toString().equals("host." + name))
                 .toList();

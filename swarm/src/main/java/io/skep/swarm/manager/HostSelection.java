@@ -22,7 +22,7 @@ public final class HostSelection {
         Collection<Address> available = context.outputs("host").keySet();
         SortedSet<Address> hosts = new TreeSet<>();
         for (String name : names) {
-            hosts.add(HostLookup.find(available, name)
+            hosts.add(HostLookup.find(context, name)
                     .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Available hosts: "
                             + available.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".")));
         }

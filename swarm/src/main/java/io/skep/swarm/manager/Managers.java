@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import java.time.Duration;
@@ -256,15 +255,14 @@ public final class Managers {
             return Optional.of(Autolock.lockedMessage(host));
         } else if (!membership.manager()) {
             String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
-            return Optional.of(ObjectNames.displayName(host) + " is not currently a manager (" + membership.state()
-                    + ")" + detail);
+            return Optional.of(host.label() + " is not currently a manager (" + membership.state() + ")" + detail);
         }
         if (membership.isLeaderless()) {
-            return Optional.of(ObjectNames.displayName(host) + " reports no swarm leader");
+            return Optional.of(host.label() + " reports no swarm leader");
         }
         return Cluster.id(context)
                 .filter(id -> !id.equals(membership.clusterId()))
-                .map(id -> ObjectNames.displayName(host) + " is a manager of a different swarm ("
-                        + membership.clusterId() + ", expected " + id + ")");
+                .map(id -> host.label() + " is a manager of a different swarm (" + membership.clusterId()
+                        + ", expected " + id + ")");
     }
 }

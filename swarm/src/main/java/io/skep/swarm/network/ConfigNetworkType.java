@@ -15,7 +15,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
@@ -70,8 +69,8 @@ public final class ConfigNetworkType implements ResourceType {
                 Optional<String> foreignReason = network.flatMap(
                         existing -> OwnerLabels.unmanagedReason(existing.path("Labels"), context.ownership()));
                 if (foreignReason.isPresent()) {
-                    return new Observed.Foreign("network " + name + " exists on " + ObjectNames.displayName(host)
-                            + ", but " + foreignReason.get());
+                    return new Observed.Foreign(
+                            "network " + name + " exists on " + host.label() + ", but " + foreignReason.get());
                 }
                 Optional<Entries> hostSettings = network.map(ConfigNetworks::observedValues);
                 settings = settings.or(() -> hostSettings);

@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -29,8 +28,7 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
 
     @Override
     public String title() {
-        return "Create config network " + ConfigNetworks.name(address, spec) + " on "
-                + ObjectNames.displayName(target());
+        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + target().label();
     }
 
     @Override
@@ -44,7 +42,7 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
                 existing.flatMap(network -> OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership()));
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.displayName(target()) + ": network " + name + " already exists, but "
+                    target().label() + ": network " + name + " already exists, but "
                             + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm "
                             + name + "`",
                     false);

@@ -3,7 +3,6 @@ package io.skep.swarm.network;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineJson;
@@ -34,7 +33,7 @@ final class Ingress {
                 throw new RemoteException(
                         "Network " + Networks.name(existing.get())
                                 + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from "
-                                + ObjectNames.displayName(address),
+                                + address,
                         false);
             }
             manager.delete(ApiPath.to("/networks", Networks.id(existing.get())));

@@ -118,7 +118,7 @@ final class NetworkRemover {
         try {
             context.poll(
                     NODE_TIMEOUT,
-                    ObjectNames.displayName(node) + ": the network still exists",
+                    node.label() + ": the network still exists",
                     () -> HostEngines.reader(context, node)
                                     .find(ApiPath.to("/networks", id))
                                     .isPresent()

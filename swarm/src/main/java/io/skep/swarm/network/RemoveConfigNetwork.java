@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -29,7 +28,7 @@ public record RemoveConfigNetwork(Address address, String host, String name) imp
 
     @Override
     public String title() {
-        return "Remove config network " + name + " from " + ObjectNames.displayName(target());
+        return "Remove config network " + name + " from " + target().label();
     }
 
     @Override

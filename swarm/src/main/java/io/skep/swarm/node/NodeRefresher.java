@@ -8,7 +8,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.HostEngines;
@@ -79,7 +78,7 @@ final class NodeRefresher {
                 .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();
         if (unlockable && autolockUnmanaged && !NodeDocument.mayBeLocked(target.spec())) {
-            return new Observed.Unreachable(ObjectNames.displayName(target.address())
+            return new Observed.Unreachable(target.address().label()
                     + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block"
                     + " and run `skep apply` to unlock it");
         }
@@ -198,7 +197,7 @@ final class NodeRefresher {
 
     private static Observed foreign(Address node, Membership membership) {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
-        return new Observed.Foreign(ObjectNames.displayName(node) + " is in a swarm that skep did not create ("
+        return new Observed.Foreign(node.label() + " is in a swarm that skep did not create ("
                 + membership.state() + detail
                 + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
     }

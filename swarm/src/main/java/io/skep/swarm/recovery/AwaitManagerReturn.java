@@ -5,7 +5,6 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.node.membership.UnlockNode;
 
 /**
@@ -22,7 +21,7 @@ public record AwaitManagerReturn(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Wait for manager " + ObjectNames.displayName(address) + " to return to the swarm";
+        return "Wait for manager " + address.label() + " to return to the swarm";
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.HostEngines;
@@ -45,9 +44,7 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         List<ObjectNode> managers =
                 nodes.stream().filter(node -> node.has("ManagerStatus")).toList();
         Map<Address, ObjectNode> candidates = reachableManagers(context, managers);
-        List<Address> hosts =
-                candidates.keySet().stream().map(node -> node.as("host")).toList();
-        Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(hosts, name));
+        Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(context, name));
         Map.Entry<Address, ObjectNode> selected = candidates.entrySet().stream()
                 .filter(each -> requestedHost.isEmpty()
                         || requestedAddress
@@ -59,9 +56,7 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
                                 .map(name -> name + " is not a reachable manager. ")
                                 .orElse("There is no reachable manager to back up other than the leader. ")
                         + "Reachable managers: "
-                        + candidates.keySet().stream()
-                                .map(ObjectNames::displayName)
-                                .toList() + "."));
+                        + candidates.keySet().stream().map(Address::label).toList() + "."));
         Address address = selected.getKey();
         ObjectNode entry = selected.getValue();
         String unlockKey = manager.getObject(ApiPath.to("/swarm/unlockkey"))

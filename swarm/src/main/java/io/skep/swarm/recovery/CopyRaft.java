@@ -8,7 +8,6 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -30,7 +29,7 @@ public record CopyRaft(
 
     @Override
     public String title() {
-        return "Save a copy of the Raft log on " + ObjectNames.displayName(host);
+        return "Save a copy of the Raft log on " + host.label();
     }
 
     @Override
@@ -41,7 +40,7 @@ public record CopyRaft(
                 connection.runDetached(context.stepId(), RaftCommands.copy(dataRoot, timestamp), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": failed to copy the Raft log to "
+                    host.label() + ": failed to copy the Raft log to "
                             + RaftCommands.copyPath(dataRoot, timestamp) + ", so nothing was changed. Command output: "
                             + CommandError.summarize(result),
                     false);

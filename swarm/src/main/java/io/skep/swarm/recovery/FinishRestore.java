@@ -6,7 +6,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -26,7 +25,7 @@ public record FinishRestore(Address address, Address host, String sha256) implem
 
     @Override
     public String title() {
-        return "Remove the restore marker from " + ObjectNames.displayName(host);
+        return "Remove the restore marker from " + host.label();
     }
 
     @Override
@@ -35,7 +34,7 @@ public record FinishRestore(Address address, Address host, String sha256) implem
         CommandResult result = context.connect(host).run(RaftCommands.removeRestoreMarker(dataRoot, sha256));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + ": failed to remove the restore marker in " + dataRoot + "/swarm: "
+                    host.label() + ": failed to remove the restore marker in " + dataRoot + "/swarm: "
                             + CommandError.summarize(result),
                     false);
         }

@@ -7,7 +7,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
@@ -46,7 +45,7 @@ public record ForceNewCluster(
 
     @Override
     public String title() {
-        return "Make " + ObjectNames.displayName(host) + " the only manager";
+        return "Make " + host.label() + " the only manager";
     }
 
     @Override
@@ -56,7 +55,7 @@ public record ForceNewCluster(
         // altogether.
         Membership before = context.poll(
                 TIMEOUT,
-                ObjectNames.displayName(host) + ": the engine does not report that it is a manager",
+                host.label() + ": the engine does not report that it is a manager",
                 () -> Optional.of(requireUnlocked(Membership.of(engine))).filter(Membership::manager));
         requireExpectedNode(before);
         if (before.isLeaderless()) {
@@ -67,14 +66,14 @@ public record ForceNewCluster(
         }
         Membership after = context.poll(
                 TIMEOUT,
-                ObjectNames.displayName(host) + ": the swarm still has no leader",
+                host.label() + ": the swarm still has no leader",
                 () -> Optional.of(Membership.of(engine))
                         .filter(current -> current.manager() && !current.isLeaderless()));
         Optional<String> conflictingClusterId = Cluster.id(context).filter(id -> !id.equals(after.clusterId()));
         if (conflictingClusterId.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + " manages a different swarm (" + after.clusterId()
-                            + ") than the one in the state (" + conflictingClusterId.get() + ")",
+                    host.label() + " manages a different swarm (" + after.clusterId() + ") than the one in the state ("
+                            + conflictingClusterId.get() + ")",
                     false);
         }
         return ForcedCluster.outputs(after, host);
@@ -88,7 +87,7 @@ public record ForceNewCluster(
         }
         if (output.exitCode() != 1) {
             throw new RemoteException(
-                    ObjectNames.displayName(host)
+                    host.label()
                             + ": cannot determine whether the manager is autolocked, so it was not made the only manager."
                             + " Nothing was changed. The check failed with: " + CommandError.summarize(output),
                     false);
@@ -102,7 +101,7 @@ public record ForceNewCluster(
     private void requireExpectedNode(Membership before) throws RemoteException {
         if (!before.nodeId().equals(nodeId)) {
             throw new RemoteException(
-                    ObjectNames.displayName(host) + " has the node ID " + before.nodeId() + ", but skep expected "
+                    host.label() + " has the node ID " + before.nodeId() + ", but skep expected "
                             + (nodeId.isEmpty() ? "a node that is in the state" : nodeId)
                             + ". It may belong to a different swarm, so it was not changed",
                     false);
@@ -118,7 +117,7 @@ public record ForceNewCluster(
 
     private RemoteException autolockedError() {
         return new RemoteException(
-                ObjectNames.displayName(host) + " is autolocked and cannot be made the only manager, because its engine"
+                host.label() + " is autolocked and cannot be made the only manager, because its engine"
                         + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager"
                         + " back online and run `docker swarm unlock` on it",
                 false);
@@ -133,7 +132,7 @@ public record ForceNewCluster(
         for (ObjectNode entry : engine.list(ApiPath.to("/nodes"))) {
             if (entry.has("ManagerStatus") && !entry.path("ID").asString("").equals(before.nodeId())) {
                 throw new RemoteException(
-                        "The swarm now has a leader and managers other than " + ObjectNames.displayName(host)
+                        "The swarm now has a leader and managers other than " + host.label()
                                 + ", so there is nothing to recover. Nothing was changed",
                         false);
             }

@@ -7,7 +7,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -42,7 +41,7 @@ public record PackRaft(
 
     @Override
     public String title() {
-        return "Stop the engine on " + ObjectNames.displayName(address) + ", archive its Raft log and restart it";
+        return "Stop the engine on " + address.label() + ", archive its Raft log and restart it";
     }
 
     @Override
@@ -55,7 +54,7 @@ public record PackRaft(
                 context.connect(target()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(address)
+                    address.label()
                             + ": failed to archive the Raft log or to restart the engine. Command output: "
                             + CommandError.summarize(result),
                     false);
@@ -76,7 +75,7 @@ public record PackRaft(
         }
         if (reachableOthers <= managers / 2) {
             throw new RemoteException(
-                    "Cannot stop the engine on " + ObjectNames.displayName(address)
+                    "Cannot stop the engine on " + address.label()
                             + " because the swarm would lose its quorum: only " + reachableOthers + " of " + managers
                             + " managers would remain reachable",
                     false);

@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.HostEngines;
@@ -53,7 +52,7 @@ public record RemoveLostNodes(
         EngineApi engine = HostEngines.api(context, host);
         context.poll(
                 TIMEOUT,
-                ObjectNames.displayName(host) + ": the lost nodes were not removed from the node list",
+                host.label() + ": the lost nodes were not removed from the node list",
                 () -> Optional.of(removeNodes(context, engine)));
         return Entries.NONE;
     }

@@ -6,7 +6,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -23,7 +22,7 @@ public record RemoveRemoteArchive(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove the archive from " + ObjectNames.displayName(address);
+        return "Remove the archive from " + address.label();
     }
 
     @Override
@@ -32,8 +31,8 @@ public record RemoveRemoteArchive(Address address) implements Step {
         CommandResult result = context.connect(target()).run(RaftCommands.removeArchive(dataRoot));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(address) + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot)
-                            + ": " + CommandError.summarize(result),
+                    address.label() + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot) + ": "
+                            + CommandError.summarize(result),
                     false);
         }
         return Entries.NONE;

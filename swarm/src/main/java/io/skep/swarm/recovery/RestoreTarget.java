@@ -4,7 +4,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
@@ -27,10 +26,10 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
      */
     public static RestoreTarget resolve(ReadContext context, String name, String sha256)
             throws RemoteException, InterruptedException {
-        Address host = HostLookup.find(context.outputs("host").keySet(), name)
+        Address host = HostLookup.find(context, name)
                 .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: "
                         + context.outputs("host").keySet().stream()
-                                .map(ObjectNames::displayName)
+                                .map(Address::label)
                                 .toList() + ". To create only a host and its engine, run `skep apply -target='"
                         + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name)
                         + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));

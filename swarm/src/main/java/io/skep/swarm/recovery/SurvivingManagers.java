@@ -5,7 +5,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
         return new SurvivingManagers(
                 best(survivors).host(),
                 survivors.stream()
-                        .map(survivor -> ObjectNames.displayName(survivor.host()) + ": "
+                        .map(survivor -> survivor.host().label() + ": "
                                 + survivor.position().describe())
                         .toList());
     }

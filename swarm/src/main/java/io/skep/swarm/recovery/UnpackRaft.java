@@ -8,7 +8,6 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
@@ -35,7 +34,7 @@ public record UnpackRaft(
 
     @Override
     public String title() {
-        return "Extract the backup on " + ObjectNames.displayName(host) + " and restart the engine from it";
+        return "Extract the backup on " + host.label() + " and restart the engine from it";
     }
 
     @Override
@@ -46,7 +45,7 @@ public record UnpackRaft(
         if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()
                 && !Membership.of(engine).isInactive()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host)
+                    host.label()
                             + " is in a swarm. A backup can be restored only on a host that is not in one."
                             + " Choose another host, or run `docker swarm leave --force` on this one.",
                     false);
@@ -55,7 +54,7 @@ public record UnpackRaft(
                 context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    ObjectNames.displayName(host)
+                    host.label()
                             + ": failed to extract the backup or to start the engine from it. Command output: "
                             + CommandError.summarize(result),
                     false);

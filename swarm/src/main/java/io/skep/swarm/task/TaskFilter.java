@@ -33,8 +33,8 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
             if (service.isPresent()) {
                 services.add(service.get());
             } else {
-                hosts.add(HostLookup.find(knownHosts, arg)
-                        .orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
+                hosts.add(
+                        HostLookup.find(context, arg).orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
             }
         }
         return new TaskFilter(services, hosts);

@@ -45,8 +45,6 @@ class DocumentTest {
         assertThat(ObjectNames.dockerName(Address.of("service", "web"))).isEqualTo("web");
         assertThat(ObjectNames.dockerName(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
         assertThat(ObjectNames.dockerName(Address.counted("service", "web", 2))).isEqualTo("web-2");
-        assertThat(ObjectNames.displayName(Address.each("node", "worker", "charlie")))
-                .isEqualTo("worker[\"charlie\"]");
         assertThat(ObjectNames.resolveReference("network", "net[\"a\"]"))
                 .isEqualTo(Address.each("network", "net", "a"));
         assertThat(ObjectNames.resolveReference("network", "network.net")).isEqualTo(Address.of("network", "net"));

@@ -73,7 +73,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         try {
             RefreshResult refreshResult = runner.refresh(state.get());
             backup.metadata().requireSameSwarm(refreshResult.context());
-            HostLookup.find(refreshResult.context().outputs("host").keySet(), String.valueOf(host))
+            HostLookup.find(refreshResult.context(), String.valueOf(host))
                     .ifPresent(hostAddress -> SwarmBackupCommand.rejectSimulatedHost(state.get(), hostAddress));
             RestoreTarget destination = RestoreTarget.resolve(
                     refreshResult.context(),

@@ -42,7 +42,7 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         ManagerUnlocker.UnlockResult result = ManagerUnlocker.unlockAll(
                 runner.hostAccess(state.get()),
                 manager -> requireKey(session, manager),
-                manager -> runner.print(manager.label() + " is unlocked."));
+                manager -> runner.print("Unlocked " + manager.label() + "."));
         if (!result.failures().isEmpty()) {
             runner.refuse("Some managers could not be unlocked: " + String.join("; ", result.failures()));
             return ExitCode.FAILED;

@@ -60,9 +60,14 @@ final class ChangeLine {
         };
     }
 
+    /** The planner stores the replacement of a dependency as a difference at the path {@code needs}. */
+    private static String attributeName(Difference difference) {
+        return difference.path().equals("needs") ? "a dependency is replaced" : difference.path();
+    }
+
     private static String attributeNames(List<Difference> differences) {
         List<String> names =
-                differences.stream().map(Difference::path).distinct().toList();
+                differences.stream().map(ChangeLine::attributeName).distinct().toList();
         String listed = String.join(", ", names.subList(0, Math.min(MAX_ATTRIBUTE_NAMES, names.size())));
         return names.size() > MAX_ATTRIBUTE_NAMES
                 ? listed + " and " + (names.size() - MAX_ATTRIBUTE_NAMES) + " more"

@@ -6,6 +6,7 @@ import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.cli.view.diff.DifferenceRows;
+import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
@@ -36,12 +37,18 @@ final class ChangeView {
             case Change.Update update -> {
                 writeHeader(change, "will be updated in place", "");
                 writeOrigin(change);
-                writeBody(change, DifferenceRows.of(update.differences(), update.after()));
+                writeBody(
+                        change,
+                        DifferenceRows.of(
+                                StatusWording.differences(change.address(), update.differences()), update.after()));
             }
             case Change.Replace replace -> {
                 writeHeader(change, "must be " + style.red("replaced"), replaceReason(replace));
                 writeOrigin(change);
-                writeBody(change, DifferenceRows.of(replace.differences(), replace.after()));
+                writeBody(
+                        change,
+                        DifferenceRows.of(
+                                StatusWording.differences(change.address(), replace.differences()), replace.after()));
             }
             case Change.Delete delete -> {
                 writeHeader(change, "will be " + style.red("destroyed"), delete.reason());
@@ -64,11 +71,17 @@ final class ChangeView {
             }
             case Change.Update update -> {
                 writeHeader(change, "has changed", "");
-                writeBody(change, DifferenceRows.of(update.differences(), update.after()));
+                writeBody(
+                        change,
+                        DifferenceRows.of(
+                                StatusWording.differences(change.address(), update.differences()), update.after()));
             }
             case Change.Replace replace -> {
                 writeHeader(change, "has changed", "");
-                writeBody(change, DifferenceRows.of(replace.differences(), replace.after()));
+                writeBody(
+                        change,
+                        DifferenceRows.of(
+                                StatusWording.differences(change.address(), replace.differences()), replace.after()));
             }
             case Change.Delete delete -> {
                 writeHeader(change, "has been deleted", delete.reason());

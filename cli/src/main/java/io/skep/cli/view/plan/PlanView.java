@@ -147,8 +147,17 @@ public final class PlanView {
                 .reversed()
                 .values()
                 .forEach(removals::addAll);
+        writeRemovals(
+                "Destroyed",
+                removals.stream().filter(Change.Delete.class::isInstance).toList());
+        writeRemovals(
+                "Removed from the state",
+                removals.stream().filter(Change.Forget.class::isInstance).toList());
+    }
+
+    private void writeRemovals(String heading, List<Change> removals) {
         if (!removals.isEmpty()) {
-            out.append(style.bold("Destroyed")).append("\n\n");
+            out.append(style.bold(heading)).append("\n\n");
             if (detail == PlanDetail.FULL) {
                 removals.forEach(changeView::writePlanned);
             } else {

@@ -142,9 +142,6 @@ class PlanViewTest {
         assertThat(render(plan)).endsWith("""
                 Destroyed
 
-                  # network.old will be removed from the state, but will not be destroyed
-                  # (because it is gone already)
-
                   # node.echo will be destroyed
                   # (because it is not in the topology)
                   - node "echo" {
@@ -155,6 +152,11 @@ class PlanViewTest {
                   - host "echo" {
                       - name = "echo" -> null
                     }
+
+                Removed from the state
+
+                  # network.old will be removed from the state, but will not be destroyed
+                  # (because it is gone already)
 
                 Plan: 0 to add, 1 to change, 2 to destroy, 1 to forget.
                 """);

@@ -49,7 +49,7 @@ record JcloudsSettings(Entries values) {
                             "user",
                             new Type.Text(),
                             Values.text(DEFAULT_USER),
-                            "The SSH user; created if the image lacks it.")
+                            "The SSH user; created if it does not exist in the image.")
                     .replacing(),
             optional(
                     "user_data",

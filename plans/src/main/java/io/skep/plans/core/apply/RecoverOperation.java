@@ -135,7 +135,7 @@ public final class RecoverOperation {
         for (OwnedResource owned : listed) {
             if (!owned.owner().lineage().equals(state.lineage())) {
                 findings.add(owned.address() + " (lineage " + owned.owner().lineage()
-                        + ") belongs to another state with the same topology name and was not adopted.");
+                        + ") belongs to another state with the same topology name and was not imported.");
             } else if (result.resource(owned.address()).isEmpty()) {
                 adopted.add(owned.address());
                 result = result.with(partiallyCreated(owned.address(), owned.spec(), owned.outputs(), new TreeSet<>()));

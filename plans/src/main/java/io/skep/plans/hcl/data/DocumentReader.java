@@ -41,8 +41,8 @@ public final class DocumentReader {
         try {
             bytes = UserFiles.readBytes(file);
         } catch (IOException e) {
-            diagnostics.add(Diagnostic.error(
-                    "File cannot be read", "Reading " + name + " failed: " + UserFiles.reason(e) + "."));
+            diagnostics.add(
+                    Diagnostic.error("Cannot read file", "Reading " + name + " failed: " + UserFiles.reason(e) + "."));
             return Optional.empty();
         }
         return read(bytes, name);

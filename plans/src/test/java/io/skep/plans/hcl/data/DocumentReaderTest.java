@@ -28,7 +28,7 @@ class DocumentReaderTest {
     @Test
     void reports_a_missing_file(@TempDir Path directory) {
         assertThat(reader.read(directory.resolve("x.hcl"), "x.hcl")).isEmpty();
-        assertThat(diagnostics.list().getFirst().summary()).isEqualTo("File cannot be read");
+        assertThat(diagnostics.list().getFirst().summary()).isEqualTo("Cannot read file");
     }
 
     @Test

@@ -1,13 +1,11 @@
 package io.skep.swarm.node.model;
 
-
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
@@ -47,8 +45,7 @@ public final class NodeDocument {
     /** Returns a node's ID from the state, or throws an error that names the node. */
     public static String requiredId(ReadContext context, Address node) throws RemoteException {
         return storedId(context, node)
-                .orElseThrow(() ->
-                        new RemoteException(ObjectNames.displayName(node) + ": the node ID is not known yet", false));
+                .orElseThrow(() -> new RemoteException(node.label() + ": the node ID is not known yet", false));
     }
 
     /** Returns the API path of the node. */

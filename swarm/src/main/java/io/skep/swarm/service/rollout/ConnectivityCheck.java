@@ -72,7 +72,7 @@ final class ConnectivityCheck {
         if (!hasIpvs(context, host)) {
             throw new RemoteException(
                     "Service " + name + " publishes port " + formatPublishedPort(ports.getFirst())
-                            + " through the routing mesh, but the kernel of " + ObjectNames.displayName(host)
+                            + " through the routing mesh, but the kernel of " + host.label()
                             + " has no ip_vs. The tasks are running but unreachable."
                             + " Set mode = \"host\" in the port block, or load the ip_vs module",
                     false);
@@ -88,14 +88,13 @@ final class ConnectivityCheck {
             try {
                 if (!hasIpvs(context, host)) {
                     context.progress("warning: service " + name + " has a virtual IP on its network, but the kernel of "
-                            + ObjectNames.displayName(host)
+                            + host.label()
                             + " has no ip_vs. The service name resolves, but connections fail."
                             + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
                     return;
                 }
             } catch (RemoteException e) {
-                context.progress("warning: could not check whether " + ObjectNames.displayName(host) + " has ip_vs: "
-                        + ErrorText.of(e));
+                context.progress("warning: could not check whether " + host.label() + " has ip_vs: " + ErrorText.of(e));
             }
         }
     }
@@ -115,15 +114,15 @@ final class ConnectivityCheck {
             while (!context.connectReadOnly(host).look(probe).isSuccess()) {
                 if (!backoff.awaitNext()) {
                     context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port)
-                            + " does not respond on " + ObjectNames.displayName(host)
+                            + " does not respond on " + host.label()
                             + ". Check that the application listens on port "
                             + Values.longOf(port, "target").orElse(0L));
                     return;
                 }
             }
         } catch (RemoteException e) {
-            context.progress("warning: could not check port " + formatPublishedPort(port) + " on "
-                    + ObjectNames.displayName(host) + ": " + ErrorText.of(e));
+            context.progress("warning: could not check port " + formatPublishedPort(port) + " on " + host.label() + ": "
+                    + ErrorText.of(e));
         }
     }
 

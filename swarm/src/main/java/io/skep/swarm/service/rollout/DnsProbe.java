@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.spec.TaskSnapshot;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class DnsProbe {
     }
 
     private static String probe(ApplyContext context, String name, long pid, Address host) throws InterruptedException {
-        String hostName = ObjectNames.displayName(host);
+        String hostName = host.label();
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
             while (true) {

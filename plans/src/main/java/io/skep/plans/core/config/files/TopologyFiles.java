@@ -108,8 +108,8 @@ public final class TopologyFiles {
             diagnostics.add(
                     Diagnostic.error("Not UTF-8", "The file " + file + " is not UTF-8 text: " + e.getMessage() + "."));
         } catch (IOException e) {
-            diagnostics.add(Diagnostic.error(
-                    "File cannot be read", "Reading " + file + " failed: " + UserFiles.reason(e) + "."));
+            diagnostics.add(
+                    Diagnostic.error("Cannot read file", "Reading " + file + " failed: " + UserFiles.reason(e) + "."));
         }
         return Optional.empty();
     }

@@ -1,0 +1,64 @@
+package io.skep.cli.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests which messages are printed once for several hosts. */
+class HostMessagesTest {
+    private static final HostMessages HOSTS = HostMessages.forResources(IntStream.range(0, 20)
+            .mapToObj(index -> Address.counted("host", "w", index))
+            .toList());
+
+    private static List<String> printed(String... messages) {
+        return HOSTS.group(List.of(messages), message -> message).stream()
+                .map(group -> group.first() + group.otherHostsAfter(" "))
+                .toList();
+    }
+
+    @Test
+    void groups_messages_that_differ_only_in_the_name_or_address_of_the_host() {
+        assertThat(printed("engine.w[1]: w-1 is down.", "No quorum.", "engine.w[10]: w-10 is down."))
+                .containsExactly("engine.w[1]: w-1 is down. The same applies to w-10.", "No quorum.");
+        assertThat(printed("node.p[\"p1\"] is down.", "module.shop.node.db is down."))
+                .containsExactly("node.p[\"p1\"] is down. The same applies to shop-db.");
+    }
+
+    @Test
+    void keeps_messages_apart_that_differ_in_anything_else() {
+        String[] messages = {
+            "w-1 has 10 MB free.", "w-2 has 20 MB free.",
+            "w-1 cannot reach w-3.", "w-2 cannot reach w-4.",
+            "engine.w[1] changed.", "node.w[2] changed.",
+            "service.a changed.", "service.b changed.",
+            "host.a[\"one\"] is down.", "host.b[\"one\"] is down."
+        };
+
+        assertThat(printed(messages)).containsExactly(messages);
+    }
+
+    @Test
+    void abbreviates_a_long_list_of_hosts() {
+        String[] messages = IntStream.range(0, 20)
+                .mapToObj(index -> "w-" + index + " is slow.")
+                .toArray(String[]::new);
+
+        assertThat(printed(messages)).singleElement().asString().endsWith("w-9, w-10 and 9 more.");
+    }
+
+    @Test
+    void groups_warnings_but_not_errors() {
+        List<Diagnostic> errors =
+                List.of(Diagnostic.error("Slow", "w-1 is slow."), Diagnostic.error("Slow", "w-2 is slow."));
+
+        assertThat(HOSTS.groupWarnings(errors)).hasSize(2);
+        assertThat(HOSTS.groupWarnings(
+                        errors.stream().map(Diagnostic::asWarning).toList()))
+                .singleElement()
+                .satisfies(group -> assertThat(group.otherHosts()).containsExactly("w-2"));
+    }
+}
