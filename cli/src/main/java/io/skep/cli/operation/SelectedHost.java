@@ -1,5 +1,7 @@
 package io.skep.cli.operation;
 
+import io.skep.swarm.manager.HostLookup;
+import io.skep.plans.resource.Address;
 import io.skep.cli.access.SshConfig;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
@@ -10,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A host in the state that the user selected by name, by resource address ({@code host.bravo}) or by network address.
+ * A host in the state that the user selected by name, by label, by resource address ({@code host.bravo}) or by network address.
  */
 public record SelectedHost(String name, ResourceState resourceState) {
 
@@ -32,8 +34,11 @@ public record SelectedHost(String name, ResourceState resourceState) {
         if (byName != null) {
             return new SelectedHost(argument, byName);
         }
+        Optional<Address> byAddress = HostLookup.find(hosts.values().stream().map(ResourceState::address).toList(), argument);
         return hosts.entrySet().stream()
-                .filter(each -> hasAddress(each.getValue(), argument))
+                .filter(each -> byAddress
+                        .map(each.getValue().address()::equals)
+                        .orElseGet(() -> hasNetworkAddress(each.getValue(), argument)))
                 .map(each -> new SelectedHost(each.getKey(), each.getValue()))
                 .findFirst()
                 .orElseThrow(() -> new UserError("Host " + argument + " is not in the state."
@@ -42,9 +47,8 @@ public record SelectedHost(String name, ResourceState resourceState) {
                                 .orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
     }
 
-    private static boolean hasAddress(ResourceState host, String argument) {
-        return host.address().toString().equals(argument)
-                || Endpoint.fromOutputs(host.outputs())
+    private static boolean hasNetworkAddress(ResourceState host, String argument) {
+        return Endpoint.fromOutputs(host.outputs())
                         .filter(endpoint -> endpoint.address().equals(argument))
                         .isPresent();
     }

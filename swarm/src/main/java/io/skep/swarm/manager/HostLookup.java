@@ -29,7 +29,7 @@ public final class HostLookup {
      *
      * @throws UserError if several hosts match
      */
-    static Optional<Address> find(Collection<Address> hosts, String name) {
+    public static Optional<Address> find(Collection<Address> hosts, String name) {
         List<Address> matches = hosts.stream()
                 .filter(host -> host.toString().equals(name) || host.toString().equals("host." + name))
                 .toList();
