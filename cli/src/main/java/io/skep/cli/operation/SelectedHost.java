@@ -1,13 +1,13 @@
 package io.skep.cli.operation;
 
-import io.skep.swarm.manager.HostLookup;
-import io.skep.plans.resource.Address;
 import io.skep.cli.access.SshConfig;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.NameSuggester;
+import io.skep.swarm.manager.HostLookup;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -34,7 +34,8 @@ public record SelectedHost(String name, ResourceState resourceState) {
         if (byName != null) {
             return new SelectedHost(argument, byName);
         }
-        Optional<Address> byAddress = HostLookup.find(hosts.values().stream().map(ResourceState::address).toList(), argument);
+        Optional<Address> byAddress = HostLookup.find(
+                hosts.values().stream().map(ResourceState::address).toList(), argument);
         return hosts.entrySet().stream()
                 .filter(each -> byAddress
                         .map(each.getValue().address()::equals)
@@ -49,7 +50,7 @@ public record SelectedHost(String name, ResourceState resourceState) {
 
     private static boolean hasNetworkAddress(ResourceState host, String argument) {
         return Endpoint.fromOutputs(host.outputs())
-                        .filter(endpoint -> endpoint.address().equals(argument))
-                        .isPresent();
+                .filter(endpoint -> endpoint.address().equals(argument))
+                .isPresent();
     }
 }

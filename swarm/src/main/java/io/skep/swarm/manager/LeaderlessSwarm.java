@@ -1,7 +1,6 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.ObjectNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -53,6 +52,6 @@ public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, 
     }
 
     private static String names(SortedSet<Address> hosts) {
-        return hosts.stream().map(ObjectNames::displayName).collect(Collectors.joining(", "));
+        return hosts.stream().map(Address::label).collect(Collectors.joining(", "));
     }
 }

@@ -8,7 +8,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,7 +49,7 @@ public final class RequireQuorum implements OrderRule {
                         "The swarm has lost its quorum",
                         "The hosts of " + lost.size() + " of " + managers.size()
                                 + " managers are missing or being replaced ("
-                                + lost.stream().map(ObjectNames::displayName).collect(Collectors.joining(", "))
+                                + lost.stream().map(Address::label).collect(Collectors.joining(", "))
                                 + "). The remaining managers cannot change the swarm.")
                 .withHint("Run `skep swarm recover` to recover the swarm from a remaining manager."));
     }
