@@ -17,14 +17,7 @@ public final class Main {
     public static void main(String[] args) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        int exitCode = run(List.of(args), out, err);
-        // System.exit initializes a logger, which takes longer than all of "skep version". It is needed only because a
-        // connection's thread could keep the JVM alive, and these commands open no connections.
-        boolean connectionless = isVersionRequest(ArgumentNormalizer.normalize(List.of(args)))
-                || List.of(args).contains("validate");
-        if (exitCode != ExitCode.SUCCESS.number() || !connectionless) {
-            System.exit(exitCode);
-        }
+        System.exit(run(List.of(args), out, err));
     }
 
     public static int run(List<String> args, PrintWriter out, PrintWriter err) {

@@ -173,11 +173,6 @@ final class FakeFleetCli {
     /** A rule that rejects any resource named {@code square}. */
     private record NoSquaresRule() implements OrderRule {
         @Override
-        public String name() {
-            return "NoSquares";
-        }
-
-        @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
             return planContext.desiredAddresses("thing").stream()
                     .filter(address -> address.name().equals("square"))

@@ -15,11 +15,6 @@ import java.util.List;
 record IdleRule(OrderRule rule) implements OrderRule {
 
     @Override
-    public String name() {
-        return rule.name();
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         return rule.apply(new UnwrappingGraph(graph), context);
     }

@@ -19,11 +19,6 @@ public final class DataPathPortWarning implements OrderRule {
     private static final long DEFAULT_PORT = 4789;
 
     @Override
-    public String name() {
-        return "DataPathOpen";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         long port = context.spec(Address.of("swarm", "cluster"))
                 .flatMap(swarm -> Values.longOf(swarm, "data_path_port"))

@@ -19,11 +19,6 @@ import java.util.Optional;
 public final class DistinctHosts implements OrderRule {
 
     @Override
-    public String name() {
-        return "DistinctHosts";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> problems = new ArrayList<>();
         Map<String, Address> names = new HashMap<>();

@@ -21,11 +21,6 @@ import java.util.TreeSet;
 public final class BundledImagesRule implements OrderRule {
 
     @Override
-    public String name() {
-        return "ImagesAreBundled";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         return findMissingImages(planContext);
     }

@@ -18,11 +18,6 @@ public final class EnginesBeforeClients implements OrderRule {
     private static final String ENGINE = "engine";
 
     @Override
-    public String name() {
-        return "EnginesBeforeClients";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         List<Node> engines = graph.steps().stream()
                 .filter(node -> node.step().address().kind().equals(ENGINE))

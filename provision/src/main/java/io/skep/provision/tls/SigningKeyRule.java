@@ -24,11 +24,6 @@ public final class SigningKeyRule implements OrderRule {
     private static final String CERTIFICATE_STATUS_PATH = "tls.certificate";
 
     @Override
-    public String name() {
-        return "KeysAreHere";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         if (AuthorityType.canSignAfter(
                 planContext.observed(CertificateAuthority.ADDRESS), planContext.change(CertificateAuthority.ADDRESS))) {

@@ -19,11 +19,6 @@ public final class TlsRestartWarning implements OrderRule {
     private static final String LIVE_RESTORE = "live-restore";
 
     @Override
-    public String name() {
-        return "RestartsAreTold";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         SortedSet<Address> engines = graph.steps().stream()
                 .map(node -> node.step().address())

@@ -33,11 +33,6 @@ import java.util.stream.Gatherers;
 public final class DisruptionBatches implements OrderRule {
 
     @Override
-    public String name() {
-        return "DisruptionBatches";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         UpgradePolicy policy = UpgradePolicy.of(context);
         Disruptions disruptions = Disruptions.of(graph, context);

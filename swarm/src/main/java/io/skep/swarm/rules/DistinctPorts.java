@@ -36,11 +36,6 @@ public final class DistinctPorts implements OrderRule {
     }
 
     @Override
-    public String name() {
-        return "PortsApart";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, List<PortClaim>> claimsByPort = new HashMap<>();

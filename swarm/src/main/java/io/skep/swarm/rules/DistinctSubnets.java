@@ -23,11 +23,6 @@ public final class DistinctSubnets implements OrderRule {
     private record NetworkSubnet(Address network, Cidr subnet, boolean explicit) {}
 
     @Override
-    public String name() {
-        return "SubnetsApart";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext plan) {
         List<NetworkSubnet> networkSubnets = new ArrayList<>();
         for (Address network : plan.desiredAddresses("network")) {

@@ -23,11 +23,6 @@ public final class EncryptedOverlayCompatibility implements OrderRule {
     private static final int INCOMPATIBLE_MAJOR_VERSION = 29;
 
     @Override
-    public String name() {
-        return "EncryptedOverlaysCarry";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<String> encryptedNetworks = context.desiredAddresses("network").stream()
                 .filter(network -> context.spec(network)

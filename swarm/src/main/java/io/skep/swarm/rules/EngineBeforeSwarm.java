@@ -17,11 +17,6 @@ import java.util.List;
 public final class EngineBeforeSwarm implements OrderRule {
 
     @Override
-    public String name() {
-        return "EngineBeforeSwarm";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (StepGraph.Node node : graph.steps()) {
             if (node.step() instanceof InitSwarm init) {

@@ -22,11 +22,6 @@ import java.util.stream.Collectors;
 public final class ForbidSwarmReplacement implements OrderRule {
 
     @Override
-    public String name() {
-        return "SwarmStays";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         if (!(context.change(Cluster.ADDRESS) instanceof Change.Replace replace)) {
             return findRejoiningOnlyManager(context).map(ForbidSwarmReplacement::cannotRejoinError).stream()

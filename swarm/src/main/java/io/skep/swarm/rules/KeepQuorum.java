@@ -22,11 +22,6 @@ import java.util.Set;
 public final class KeepQuorum implements OrderRule {
 
     @Override
-    public String name() {
-        return "KeepQuorum";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         Set<Address> addedManagers = Ordering.addedManagers(graph);
         Set<Address> demotedManagers = Ordering.addressesWith(graph, DemoteNode.class);

@@ -32,11 +32,6 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
             List.of("cluster-store", "cluster-advertise", "cluster-store-opts");
 
     @Override
-    public String name() {
-        return "LegacyBeforeSwarmMode";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> managers = removalSteps(graph, LegacyRole.MANAGER);
         List<Node> agents = removalSteps(graph, LegacyRole.AGENT);

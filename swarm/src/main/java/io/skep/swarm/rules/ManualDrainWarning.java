@@ -19,11 +19,6 @@ import java.util.Optional;
 public final class ManualDrainWarning implements OrderRule {
 
     @Override
-    public String name() {
-        return "DrainsAreTold";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address node : context.desiredAddresses("node")) {

@@ -21,11 +21,6 @@ import java.util.SortedSet;
 public final class NetworkNameWarning implements OrderRule {
 
     @Override
-    public String name() {
-        return "NetworksAreSpelled";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         SortedSet<Address> managedNetworks = context.desiredAddresses("network");
         List<String> managedNames =

@@ -21,11 +21,6 @@ import java.util.stream.Collectors;
 public final class NetworkReplacementWarning implements OrderRule {
 
     @Override
-    public String name() {
-        return "ServicesKeepTheirNetworks";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address network : context.desiredAddresses("network")) {

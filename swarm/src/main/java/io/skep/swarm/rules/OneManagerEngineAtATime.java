@@ -34,11 +34,6 @@ import java.util.stream.Stream;
 public final class OneManagerEngineAtATime implements OrderRule {
 
     @Override
-    public String name() {
-        return "OneManagerEngineAtATime";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<StepRange> engines = graph.steps().stream()
                 .map(step -> step.step().address().as("node"))

@@ -25,11 +25,6 @@ import java.util.TreeSet;
 public final class ProtectIngress implements OrderRule {
 
     @Override
-    public String name() {
-        return "MeshStays";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> ingressSteps = graph.steps().stream()
                 .filter(node -> node.step().address().kind().equals("network"))

@@ -33,11 +33,6 @@ import java.util.Set;
 public final class RemoveServicesBeforeNodes implements OrderRule {
 
     @Override
-    public String name() {
-        return "RemoveServicesBeforeNodes";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         Set<Address> leaving = Ordering.leavingNodes(graph);
         List<StepRange> nodes = Ordering.removals(graph, leaving::contains);

@@ -25,11 +25,6 @@ import java.util.Set;
 public final class RequireManagerUnlock implements OrderRule {
 
     @Override
-    public String name() {
-        return "ManagersAreUnlocked";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         boolean autolockConfigured = context.spec(Cluster.ADDRESS)
                 .flatMap(swarm -> Values.boolOf(swarm, Autolock.SETTING))

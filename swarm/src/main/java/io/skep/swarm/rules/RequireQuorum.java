@@ -20,11 +20,6 @@ import java.util.stream.Collectors;
 public final class RequireQuorum implements OrderRule {
 
     @Override
-    public String name() {
-        return "MajorityRemains";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         if (!(context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable)
                 || graph.steps().isEmpty()) {

@@ -24,11 +24,6 @@ import java.util.Set;
 public final class SettingsAfterNodes implements OrderRule {
 
     @Override
-    public String name() {
-        return "SettingsBetweenNodes";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         graph.steps(Cluster.ADDRESS).stream()
                 .filter(step -> step.step() instanceof UpdateSwarm)

@@ -22,11 +22,6 @@ public final class StartFirstNeedsCapacity implements OrderRule {
     private static final List<String> IN_PLACE_FIELDS = List.of("replicas", "labels", "update", "rollback", "wait");
 
     @Override
-    public String name() {
-        return "StartFirstNeedsCapacity";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : context.desiredAddresses("service")) {

@@ -28,11 +28,6 @@ import java.util.stream.Collectors;
 public final class StrandedVolumeWarning implements OrderRule {
 
     @Override
-    public String name() {
-        return "VolumesStayBehind";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         SortedSet<Address> drained = Ordering.addressesWith(graph, DrainForUpgrade.class);
         drained.addAll(Ordering.addressesWith(graph, DrainNode.class));

@@ -27,11 +27,6 @@ public final class SubnetCapacity implements OrderRule {
     private static final int MAX_PREFIX_LENGTH = 30;
 
     @Override
-    public String name() {
-        return "SubnetsHold";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         long nodes = context.desiredAddresses("node").size();
         Map<Address, AddressDemand> demandByNetwork = new TreeMap<>();

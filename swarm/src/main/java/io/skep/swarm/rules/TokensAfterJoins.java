@@ -13,11 +13,6 @@ import java.util.List;
 public final class TokensAfterJoins implements OrderRule {
 
     @Override
-    public String name() {
-        return "TokensAfterJoins";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         for (Node rotation : graph.steps()) {
             if (rotation.step() instanceof RotateJoinTokens) {

@@ -19,11 +19,6 @@ import java.util.List;
 public final class WorkersBeforeServices implements OrderRule {
 
     @Override
-    public String name() {
-        return "WorkersBeforeServices";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<StepRange> additions = Ordering.additions(graph, _ -> true);
         for (Node node : graph.steps()) {

@@ -10,9 +10,6 @@ import java.util.List;
  */
 public interface OrderRule {
 
-    /** Returns the name of the guarantee, such as {@code KeepQuorum}. */
-    String name();
-
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> apply(StepGraph graph, PlanContext context);
 }

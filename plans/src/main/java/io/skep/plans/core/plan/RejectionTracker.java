@@ -35,11 +35,6 @@ public final class RejectionTracker {
         }
 
         @Override
-        public String name() {
-            return rule.name();
-        }
-
-        @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
             List<Diagnostic> diagnostics = rule.apply(graph, context);
             rejected |= diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR);

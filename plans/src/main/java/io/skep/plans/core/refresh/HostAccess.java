@@ -1,5 +1,6 @@
 package io.skep.plans.core.refresh;
 
+import io.skep.plans.remote.JumpResolver;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
@@ -38,6 +39,6 @@ public record HostAccess(OperationContext context, ReadContext readContext) {
         return context.hosts()
                 .connect(
                         host,
-                        new LocalPaths(context.directory()).resolve(deferredValues.reveal(readContext.outputs(host))));
+                        new LocalPaths(context.directory()).resolve(deferredValues.reveal(new JumpResolver(readContext::outputs).resolve(host))));
     }
 }

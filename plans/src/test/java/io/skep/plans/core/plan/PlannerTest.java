@@ -236,11 +236,6 @@ class PlannerTest {
 
     private static final class NetFirst implements OrderRule {
         @Override
-        public String name() {
-            return "NetFirst";
-        }
-
-        @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
             assertThat(context.desiredAddresses("net")).containsExactly(NET);
             graph.orderAfter(graph.steps(HOST).getFirst(), graph.steps(NET).getLast());

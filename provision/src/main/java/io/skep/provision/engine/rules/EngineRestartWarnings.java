@@ -31,11 +31,6 @@ import java.util.stream.Collectors;
 public final class EngineRestartWarnings implements OrderRule {
 
     @Override
-    public String name() {
-        return "EngineRestartWarnings";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         SortedMap<String, List<String>> hostsByCause = new TreeMap<>();

@@ -25,11 +25,6 @@ import java.util.stream.Stream;
 public final class ManagerProxyWarning implements OrderRule {
 
     @Override
-    public String name() {
-        return "ManagersPastTheProxy";
-    }
-
-    @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         Optional<Address> proxiedEngine = context.desiredAddresses("node").stream()
                 .map(node -> node.as(EngineType.KIND))

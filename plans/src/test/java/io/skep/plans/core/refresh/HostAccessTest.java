@@ -1,0 +1,66 @@
+package io.skep.plans.core.refresh;
+
+import io.skep.plans.remote.Connection;
+import io.skep.plans.core.runtime.ResourceOutputs;
+import java.util.ArrayList;
+import io.skep.plans.core.apply.CoreFixture;
+import org.junit.jupiter.api.Test;
+import io.skep.plans.resource.Address;
+import io.skep.plans.apply.Ownership;
+import java.time.Duration;
+import io.skep.plans.apply.Hosts;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.Optional;
+import io.skep.plans.remote.Looking;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import io.skep.plans.remote.Jump;
+import io.skep.plans.fake.FakeFleet;
+import java.util.TreeMap;
+import io.skep.plans.core.runtime.OperationContext;
+import static org.assertj.core.api.Assertions.assertThat;
+class HostAccessTest {
+    private static final Address BASTION = Address.of("host", "bastion");
+    private static final Address WORKER = Address.of("host", "worker");
+
+    @Test
+    void connects_through_a_jump_host_of_the_topology(@TempDir Path directory) throws Exception {
+        ResourceOutputs outputs = new ResourceOutputs();
+        outputs.merge(BASTION, endpoint("192.0.2.1").toOutputs().with("name", Values.text("bastion")));
+        outputs.merge(WORKER, endpoint("192.0.2.2").through(new Jump.OfTopology("host.bastion")).toOutputs());
+        List<Endpoint> connected = new ArrayList<>();
+        FakeFleet fleet = new FakeFleet();
+        OperationContext context = context(directory, new Hosts() {
+            @Override
+            public Looking look(Address host, Entries hostOutputs) {
+                return fleet.look(host, hostOutputs);
+            }
+
+            @Override
+            public Connection connect(Address host, Entries hostOutputs) {
+                connected.add(Endpoint.fromOutputs(hostOutputs).orElseThrow());
+                return fleet.connect(host, hostOutputs);
+            }
+        });
+
+        new HostAccess(context, new RefreshView(context, new Ownership("shop", "lineage"), outputs, new TreeMap<>()))
+                .connect(WORKER);
+
+        assertThat(connected)
+                .containsExactly(endpoint("192.0.2.2").through(new Jump.Machine("bastion", endpoint("192.0.2.1"))));
+    }
+
+    private static Endpoint endpoint(String address) {
+        return new Endpoint(address, 22, "root", Optional.empty(), new HostTrust.PublicKey("ssh-ed25519 AAAA"));
+    }
+
+    private static OperationContext context(Path directory, Hosts hosts) {
+        OperationContext base = new CoreFixture(directory).context();
+        return new OperationContext(directory, base.dataDirectory(), base.types(), base.rules(), base.store(), hosts, base.credentials(),
+                base.environment(), base.resolver(), base.listener(), base.pace(), base.lineageGenerator(), 1, Duration.ZERO);
+    }
+}
