@@ -30,8 +30,8 @@ public final class CommandLines {
     /**
      * Runs a command and returns its exit code. The arguments must have been normalized by {@link ArgumentNormalizer}.
      */
-    int run(List<String> rawArgs) {
-        List<String> arguments = rewriteHelpCommand(rawArgs);
+    int run(List<String> args) {
+        List<String> arguments = rewriteHelpCommand(args);
         Optional<String> command = findCommand(arguments);
         if (command.isPresent() && Subcommands.find(command.get()).isEmpty()) {
             return reportUnknownCommand(command.get());
@@ -54,12 +54,12 @@ public final class CommandLines {
     }
 
     /** Rewrites {@code help plan}, which other tools accept, to {@code plan --help}. */
-    private static List<String> rewriteHelpCommand(List<String> rawArgs) {
-        int index = indexOfCommand(rawArgs);
-        if (index < 0 || !rawArgs.get(index).equals("help")) {
-            return rawArgs;
+    private static List<String> rewriteHelpCommand(List<String> args) {
+        int index = indexOfCommand(args);
+        if (index < 0 || !args.get(index).equals("help")) {
+            return args;
         }
-        List<String> rewritten = new ArrayList<>(rawArgs);
+        List<String> rewritten = new ArrayList<>(args);
         rewritten.remove(index);
         rewritten.add("--help");
         return rewritten;
@@ -72,8 +72,8 @@ public final class CommandLines {
 
     private CommandLine commandLine(List<Subcommands.Subcommand> subcommands) {
         CommandLine skep = new CommandLine(new SkepCommand(context));
-        subcommands.forEach(
-                each -> skep.addSubcommand(each.name(), each.factory().get()));
+        subcommands.forEach(subcommand ->
+                skep.addSubcommand(subcommand.name(), subcommand.factory().get()));
         skep.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
         HelpLayout.apply(skep);
         return skep.setOverwrittenOptionsAllowed(true)

@@ -34,7 +34,7 @@ final class HelpLayout {
 
     private static String renderGroups() {
         StringBuilder text = new StringBuilder();
-        for (Subcommands.Group group : Subcommands.GROUPS) {
+        for (Subcommands.HelpGroup group : Subcommands.GROUPS) {
             text.append('\n').append(group.heading()).append(":\n");
             for (Subcommands.Subcommand command : group.commands()) {
                 String summary = CommandLine.Model.CommandSpec.forAnnotatedObject(

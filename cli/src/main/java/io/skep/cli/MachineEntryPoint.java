@@ -17,7 +17,7 @@ final class MachineEntryPoint {
 
     private static final String COMMAND = "machine";
     private static final Pattern CHDIR = Pattern.compile("--?chdir=(.+)");
-    private static final int INTERRUPTED = 130;
+    private static final int INTERRUPTED_EXIT_CODE = 130;
 
     private MachineEntryPoint() {}
 
@@ -52,7 +52,7 @@ final class MachineEntryPoint {
             return machine.run(args);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return INTERRUPTED;
+            return INTERRUPTED_EXIT_CODE;
         }
     }
 }

@@ -54,10 +54,10 @@ final class Subcommands {
     record Subcommand(String name, Supplier<Object> factory) {}
 
     /** Commands that the help lists under one heading. */
-    record Group(String heading, List<Subcommand> commands) {}
+    record HelpGroup(String heading, List<Subcommand> commands) {}
 
-    static final List<Group> GROUPS = List.of(
-            new Group(
+    static final List<HelpGroup> GROUPS = List.of(
+            new HelpGroup(
                     "Main workflow",
                     List.of(
                             new Subcommand("init", InitCommand::new),
@@ -65,7 +65,7 @@ final class Subcommands {
                             new Subcommand("plan", PlanCommand::new),
                             new Subcommand("apply", ApplyCommand::new),
                             new Subcommand("destroy", DestroyCommand::new))),
-            new Group(
+            new HelpGroup(
                     "Inspect the cluster",
                     List.of(
                             new Subcommand("status", StatusCommand::new),
@@ -75,7 +75,7 @@ final class Subcommands {
                             new Subcommand("show", ShowCommand::new),
                             new Subcommand("doctor", DoctorCommand::new),
                             new Subcommand("audit", AuditCommand::new))),
-            new Group(
+            new HelpGroup(
                     "Operate hosts and services",
                     List.of(
                             new Subcommand("ssh", SshCommand::new),
@@ -88,7 +88,7 @@ final class Subcommands {
                             new Subcommand("start", StartCommand::new),
                             new Subcommand("restart", RestartCommand::new),
                             new Subcommand("swarm", SwarmCommand::new))),
-            new Group(
+            new HelpGroup(
                     "Write a topology",
                     List.of(
                             new Subcommand("explain", ExplainCommand::new),
@@ -99,7 +99,7 @@ final class Subcommands {
                             new Subcommand("import", ImportCommand::new),
                             new Subcommand("adopt", AdoptCommand::new),
                             new Subcommand("bundle", BundleCommand::new))),
-            new Group(
+            new HelpGroup(
                     "Manage the state",
                     List.of(
                             new Subcommand("state", StateCommand::new),
@@ -108,13 +108,13 @@ final class Subcommands {
                             new Subcommand("force-unlock", ForceUnlockCommand::new),
                             new Subcommand("recover", RecoverCommand::new),
                             new Subcommand("orphans", OrphansCommand::new))),
-            new Group(
+            new HelpGroup(
                     "Connect the Docker CLI",
                     List.of(
                             new Subcommand("env", EnvCommand::new),
                             new Subcommand("config", ConfigCommand::new),
                             new Subcommand("context", ContextCommand::new))),
-            new Group(
+            new HelpGroup(
                     "Other commands",
                     List.of(
                             new Subcommand("machine", MachineStubCommand::new),
@@ -127,7 +127,7 @@ final class Subcommands {
     private Subcommands() {}
 
     static Optional<Subcommand> find(String name) {
-        return ALL.stream().filter(each -> each.name().equals(name)).findFirst();
+        return ALL.stream().filter(subcommand -> subcommand.name().equals(name)).findFirst();
     }
 
     static List<String> names() {

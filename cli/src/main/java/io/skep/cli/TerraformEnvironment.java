@@ -12,31 +12,31 @@ import java.util.Set;
  */
 final class TerraformEnvironment {
 
-    private static final Set<String> RENAMED =
+    private static final Set<String> VARIABLES_WITH_EQUIVALENT =
             Set.of("TF_WORKSPACE", "TF_CLI_ARGS", "TF_HTTP_USERNAME", "TF_HTTP_PASSWORD");
 
     /** Commands that use neither a state nor variables. */
-    private static final Set<String> UNAFFECTED = Set.of("version", "completion", "fmt", "explain", "init");
+    private static final Set<String> UNAFFECTED_COMMANDS = Set.of("version", "completion", "fmt", "explain", "init");
 
     private TerraformEnvironment() {}
 
     /** Returns the warnings for a command. They name variables and never show values. */
     static List<String> warnings(String command, Map<String, String> environment) {
-        if (UNAFFECTED.contains(command)) {
+        if (UNAFFECTED_COMMANDS.contains(command)) {
             return List.of();
         }
         return environment.keySet().stream()
                 .filter(name -> name.startsWith("TF_") && isSet(name, environment))
                 .sorted()
                 .flatMap(name ->
-                        replacement(name, command, environment)
+                        adviceFor(name, command, environment)
                                 .map(advice -> "skep ignores " + name + ". " + advice)
                                 .stream())
                 .toList();
     }
 
-    private static Optional<String> replacement(String name, String command, Map<String, String> environment) {
-        if (RENAMED.contains(name)
+    private static Optional<String> adviceFor(String name, String command, Map<String, String> environment) {
+        if (VARIABLES_WITH_EQUIVALENT.contains(name)
                 || name.equals("TF_CLI_ARGS_" + command.replace('-', '_'))
                 || name.startsWith("TF_VAR_")) {
             String skepName = "SKEP_" + name.substring("TF_".length());

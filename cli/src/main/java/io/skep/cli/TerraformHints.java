@@ -36,8 +36,8 @@ final class TerraformHints {
     }
 
     /** Returns a hint for each argument that Terraform accepts but this skep command does not. */
-    static List<String> forArguments(String command, List<String> unknown) {
-        return unknown.stream()
+    static List<String> forArguments(String command, List<String> unknownArguments) {
+        return unknownArguments.stream()
                 .flatMap(argument -> forArgument(command, argument.replaceFirst("(?s)=.*", "")).stream())
                 .distinct()
                 .toList();

@@ -48,7 +48,7 @@ final class FakeFleetCli {
     final FakeFleet fleet = new FakeFleet();
     private final Path directory;
     private final Map<String, String> environment = new TreeMap<>();
-    private final Pace pace = new FakePace();
+    private final Pace clock = new FakePace();
     private Optional<Error> injectedError = Optional.empty();
 
     FakeFleetCli(Path directory) {
@@ -91,7 +91,7 @@ final class FakeFleetCli {
                 new PrintWriter(err),
                 environment,
                 _ -> Terminal.NONE,
-                pace,
+                clock,
                 this::components);
         List<String> commandLine = new java.util.ArrayList<>(List.of("-chdir=" + directory));
         commandLine.addAll(List.of(args));
@@ -105,7 +105,8 @@ final class FakeFleetCli {
 
     /** Acquires the state lock, as another run would. */
     StateLock lock() throws InterruptedException {
-        return new LocalStateStore(directory.resolve(".skep"), components().types(), pace).lock("apply", Duration.ZERO);
+        return new LocalStateStore(directory.resolve(".skep"), components().types(), clock)
+                .lock("apply", Duration.ZERO);
     }
 
     /** Makes every later command throw the given error. */

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class LocalMutex {
 
     /** An action that runs while the lock is held. */
-    public interface Action<T> {
+    public interface LockedAction<T> {
         T run() throws RemoteException, IOException, InterruptedException;
     }
 
@@ -31,7 +31,7 @@ public final class LocalMutex {
      * Runs the action while holding the lock, waiting for the lock if necessary. A thread that already holds it does
      * not wait.
      */
-    public static <T> T withLock(Path lockFile, Action<T> action)
+    public static <T> T withLock(Path lockFile, LockedAction<T> action)
             throws RemoteException, IOException, InterruptedException {
         ReentrantLock lock =
                 THREAD_LOCKS.computeIfAbsent(lockFile.toAbsolutePath().normalize(), _ -> new ReentrantLock(true));

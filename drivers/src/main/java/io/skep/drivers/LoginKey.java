@@ -24,18 +24,18 @@ public final class LoginKey {
 
     private final Path dataDirectory;
     private final Path directory;
-    private final String driver;
+    private final String driverName;
 
     /** Refers to the given driver's key pair for the site's topology. */
-    public LoginKey(Site site, String driver) {
+    public LoginKey(Site site, String driverName) {
         this.dataDirectory = site.ownFolder();
         this.directory = dataDirectory.resolve(GeneratedKeys.SSH);
-        this.driver = driver;
+        this.driverName = driverName;
     }
 
     /** Returns the path of the private key file. */
     public Path file() {
-        return directory.resolve(driver + "_ed25519");
+        return directory.resolve(driverName + "_ed25519");
     }
 
     /** Returns whether the key pair exists. */
@@ -60,7 +60,7 @@ public final class LoginKey {
             return line;
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "cannot store the SSH key pair of the " + driver + " driver in " + directory, e);
+                    "cannot store the SSH key pair of the " + driverName + " driver in " + directory, e);
         }
     }
 
@@ -75,14 +75,14 @@ public final class LoginKey {
         if (!stored.isEmpty() && derived.map(stored::startsWith).orElse(true)) {
             return stored;
         }
-        return derived.map(key -> key + " skep-" + driver)
+        return derived.map(key -> key + " skep-" + driverName)
                 .orElseThrow(() -> new UserError(file() + " is not an OpenSSH private key, and " + publicFile()
                         + " is missing. Copy both files from a machine that has them."));
     }
 
     private void generate() throws IOException {
         Files.createDirectories(directory);
-        SshKey key = SshKey.make("skep-" + driver);
+        SshKey key = SshKey.make("skep-" + driverName);
         // Write the private key last, so that its presence means that the pair is complete.
         write(publicFile(), (key.publicLine() + "\n").getBytes(StandardCharsets.US_ASCII));
         write(file(), key.privateFile());
@@ -94,7 +94,7 @@ public final class LoginKey {
         try {
             Files.createFile(
                     temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        } catch (UnsupportedOperationException notPosix) {
+        } catch (UnsupportedOperationException e) {
             createWithDefaultPermissions(temporary);
         }
         Files.write(temporary, content);
@@ -117,7 +117,7 @@ public final class LoginKey {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "cannot delete the SSH key pair of the " + driver + " driver from " + directory, e);
+                    "cannot delete the SSH key pair of the " + driverName + " driver from " + directory, e);
         }
     }
 
@@ -128,6 +128,6 @@ public final class LoginKey {
     }
 
     private Path publicFile() {
-        return directory.resolve(driver + "_ed25519.pub");
+        return directory.resolve(driverName + "_ed25519.pub");
     }
 }

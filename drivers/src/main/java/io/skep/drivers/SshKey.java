@@ -68,7 +68,7 @@ public final class SshKey {
             byte[] blob = readString(file);
             String type = new String(readString(ByteBuffer.wrap(blob)), StandardCharsets.US_ASCII);
             return Optional.of(type + " " + Base64.getEncoder().encodeToString(blob));
-        } catch (IllegalArgumentException | BufferUnderflowException malformed) {
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
             return Optional.empty();
         }
     }
@@ -90,11 +90,11 @@ public final class SshKey {
 
     /** Returns the content of the private key file. It must never be shown or logged. */
     public byte[] privateFile() {
-        byte[] check = new byte[4];
-        new SecureRandom().nextBytes(check);
+        byte[] checkBytes = new byte[4];
+        new SecureRandom().nextBytes(checkBytes);
         byte[] secret = encode(out -> {
-            out.write(check);
-            out.write(check);
+            out.write(checkBytes);
+            out.write(checkBytes);
             writeString(out, TYPE.getBytes(StandardCharsets.US_ASCII));
             writeString(out, publicKey);
             writeString(out, encode(keyPair -> {
@@ -140,8 +140,8 @@ public final class SshKey {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
         try {
             encoder.writeTo(new DataOutputStream(buffer));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return buffer.toByteArray();
     }

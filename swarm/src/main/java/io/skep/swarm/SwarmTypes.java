@@ -134,7 +134,7 @@ public final class SwarmTypes {
                 .filter(resource -> resource.address().kind().equals("node"))
                 .toList();
         if (!nodes.isEmpty()) {
-            completed.putIfAbsent(Cluster.ADDRESS, SwarmBlock.implied());
+            completed.putIfAbsent(Cluster.ADDRESS, SwarmBlock.defaultResource());
         }
         completed.computeIfPresent(Cluster.ADDRESS, (_, swarm) -> {
             TreeSet<Address> dependencies = new TreeSet<>(swarm.dependencies());

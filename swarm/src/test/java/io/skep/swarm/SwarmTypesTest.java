@@ -94,7 +94,7 @@ class SwarmTypesTest {
                 .getFirst();
         assertThat(service.dependencies())
                 .containsExactly(
-                        Address.each("network", "each", "a"), Address.of("network", "showcase"), Cluster.ADDRESS);
+                        Address.ofKey("network", "each", "a"), Address.of("network", "showcase"), Cluster.ADDRESS);
         assertThat(service.spec().entries()).containsKeys("port", "mount", "image");
         assertThat(service.location()).isEqualTo("main.hcl:1:1");
     }
@@ -111,7 +111,7 @@ class SwarmTypesTest {
     @Test
     void a_node_depends_on_its_host_its_engine_and_the_swarm() {
         Resource node =
-                NodeType.resource(Address.each("host", "worker", "charlie"), Fleet.spec("worker"), "main.hcl:3:3");
+                NodeType.resource(Address.ofKey("host", "worker", "charlie"), Fleet.spec("worker"), "main.hcl:3:3");
         assertThat(node.address()).hasToString("node.worker[\"charlie\"]");
         assertThat(node.dependencies())
                 .extracting(Address::toString)

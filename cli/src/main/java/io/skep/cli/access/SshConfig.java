@@ -38,9 +38,10 @@ public final class SshConfig {
     }
 
     public void write(State state) {
-        TreeMap<String, String> names = new TreeMap<>();
-        sshHosts(state).forEach((name, host) -> names.put(host.address().toString(), name));
-        SshConfigRenderer renderer = new SshConfigRenderer(endpoints(state), names, knownHosts, file);
+        TreeMap<String, String> namesByAddress = new TreeMap<>();
+        sshHosts(state)
+                .forEach((name, host) -> namesByAddress.put(host.address().toString(), name));
+        SshConfigRenderer renderer = new SshConfigRenderer(endpoints(state), namesByAddress, knownHosts, file);
         writeOrDelete(file, renderer.renderConfig());
         writeOrDelete(knownHosts, renderer.renderKnownHosts());
     }
@@ -90,9 +91,9 @@ public final class SshConfig {
     /** Returns the hosts in the state by name, excluding simulated hosts. */
     public static SortedMap<String, ResourceState> sshHosts(State state) {
         TreeMap<String, ResourceState> hosts = new TreeMap<>();
-        for (ResourceState each : state.resources().values()) {
-            if (each.address().kind().equals("host") && !SimulatedEndpoint.isSimulated(each.outputs())) {
-                hosts.put(nameOf(each), each);
+        for (ResourceState resource : state.resources().values()) {
+            if (resource.address().kind().equals("host") && !SimulatedEndpoint.isSimulated(resource.outputs())) {
+                hosts.put(nameOf(resource), resource);
             }
         }
         return hosts;

@@ -88,7 +88,7 @@ public record Components(
     /**
      * Returns a copy of the topology with the implied resources and default values that depend on more than one block.
      */
-    public Topology complete(Topology topology) {
+    public Topology withDerivedConfiguration(Topology topology) {
         return topology.with(SwarmTypes.withDefaults(ProvisionTypes.withImpliedResources(topology.resources())));
     }
 
@@ -101,13 +101,16 @@ public record Components(
         return DockerConfig.of(environment);
     }
 
-    private static HostConnections createConnections(Path dataDirectory, Pace pace) {
-        return new RoutingConnections(dataDirectory, pace, SshHostConnections::new);
+    private static HostConnections createConnections(Path dataDirectory, Pace clock) {
+        return new RoutingConnections(dataDirectory, clock, SshHostConnections::new);
     }
 
     /** Creates the state store for a topology's backend settings. */
     public BackendStateStore createStateStore(
-            StateSettings settings, Path dataDirectory, StateEncryption encryption, BackendType.BackendConfig context) {
-        return Backends.createStore(settings, dataDirectory, new StateCodec(types(), encryption), context);
+            StateSettings settings,
+            Path dataDirectory,
+            StateEncryption encryption,
+            BackendType.BackendContext backendConfig) {
+        return Backends.createStore(settings, dataDirectory, new StateCodec(types(), encryption), backendConfig);
     }
 }

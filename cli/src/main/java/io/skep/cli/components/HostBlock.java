@@ -74,12 +74,12 @@ final class HostBlock implements BlockType {
 
     @Override
     public List<List<String>> specPaths(String kind, List<String> path) {
-        List<String> inner = path.subList(1, path.size());
+        List<String> nestedPath = path.subList(1, path.size());
         return switch (path.getFirst()) {
-            case ".engine" -> kind.equals("engine") ? List.of(inner) : List.of();
-            case ".swarm" -> kind.equals("node") ? List.of(inner) : List.of();
-            case ".legacy_swarm" -> kind.equals(LegacyType.KIND) ? List.of(inner) : List.of();
-            case ".driver" -> kind.equals("host") ? driverSettingPaths(inner) : List.of();
+            case ".engine" -> kind.equals("engine") ? List.of(nestedPath) : List.of();
+            case ".swarm" -> kind.equals("node") ? List.of(nestedPath) : List.of();
+            case ".legacy_swarm" -> kind.equals(LegacyType.KIND) ? List.of(nestedPath) : List.of();
+            case ".driver" -> kind.equals("host") ? driverSettingPaths(nestedPath) : List.of();
             default -> kind.equals("host") ? List.of(path) : List.of();
         };
     }
@@ -88,53 +88,59 @@ final class HostBlock implements BlockType {
      * Returns the paths at which a driver setting can appear in the host's spec. The spec splits driver settings
      * between the {@code settings} and {@code access} maps, and these paths do not include the driver's name.
      */
-    private static List<List<String>> driverSettingPaths(List<String> inner) {
-        List<String> setting = inner.isEmpty() ? inner : inner.subList(1, inner.size());
+    private static List<List<String>> driverSettingPaths(List<String> nestedPath) {
+        List<String> setting = nestedPath.isEmpty() ? nestedPath : nestedPath.subList(1, nestedPath.size());
         return Stream.of(".settings", ".access")
                 .map(map -> Stream.concat(Stream.of(map), setting.stream()).toList())
                 .toList();
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
+    public List<Resource> resources(EvaluatedBlock hostBlock) {
         List<Resource> resources = new ArrayList<>();
-        resources.add(simulated ? HostType.simulatedResource(item) : HostType.resource(item));
-        if (item.body().get("engine") instanceof Entries engine) {
-            SourceRange range = item.sourceRanges().getOrDefault("engine", item.range());
-            SourceRange version = item.sourceRanges().getOrDefault("engine.version", range);
+        resources.add(simulated ? HostType.simulatedResource(hostBlock) : HostType.resource(hostBlock));
+        if (hostBlock.body().get("engine") instanceof Entries engine) {
+            SourceRange range = hostBlock.sourceRanges().getOrDefault("engine", hostBlock.range());
+            SourceRange versionRange = hostBlock.sourceRanges().getOrDefault("engine.version", range);
             Resource resource = EngineType.resource(
-                    item.address(), engine, item.dependencies(), range, version, item.diagnostics());
+                    hostBlock.address(),
+                    engine,
+                    hostBlock.dependencies(),
+                    range,
+                    versionRange,
+                    hostBlock.diagnostics());
             resources.add(
-                    LegacyType.isTlsManager(item.body()) ? EngineType.withPeerAuthentication(resource) : resource);
-            if (item.body().get("swarm") instanceof Entries) {
-                SourceRange options = item.sourceRanges().getOrDefault("engine.options", range);
-                EngineType.validateSwarmMember(resource, options, item.diagnostics());
+                    LegacyType.isTlsManager(hostBlock.body()) ? EngineType.withPeerAuthentication(resource) : resource);
+            if (hostBlock.body().get("swarm") instanceof Entries) {
+                SourceRange optionsRange = hostBlock.sourceRanges().getOrDefault("engine.options", range);
+                EngineType.validateSwarmMember(resource, optionsRange, hostBlock.diagnostics());
             }
         } else {
-            reportMissingEngine(item, "swarm", "Swarm node has no engine", "the swarm");
-            reportMissingEngine(item, LegacyType.KIND, "Legacy swarm member has no engine", "a legacy swarm");
+            reportMissingEngine(hostBlock, "swarm", "Swarm node has no engine", "the swarm");
+            reportMissingEngine(hostBlock, LegacyType.KIND, "Legacy swarm member has no engine", "a legacy swarm");
         }
-        if (item.body().get("swarm") instanceof Entries swarm) {
-            SourceRange range = item.sourceRanges().getOrDefault("swarm", item.range());
-            resources.add(NodeType.resource(item.address(), swarm, range.toString()));
+        if (hostBlock.body().get("swarm") instanceof Entries swarm) {
+            SourceRange range = hostBlock.sourceRanges().getOrDefault("swarm", hostBlock.range());
+            resources.add(NodeType.resource(hostBlock.address(), swarm, range.toString()));
         }
-        if (item.body().get(LegacyType.KIND) instanceof Entries legacy) {
-            SourceRange range = item.sourceRanges().getOrDefault(LegacyType.KIND, item.range());
-            LegacyValidator.validate(item, legacy);
-            resources.add(LegacyType.resource(item.address(), legacy, item.dependencies(), range.toString()));
+        if (hostBlock.body().get(LegacyType.KIND) instanceof Entries legacy) {
+            SourceRange range = hostBlock.sourceRanges().getOrDefault(LegacyType.KIND, hostBlock.range());
+            LegacyValidator.validate(hostBlock, legacy);
+            resources.add(LegacyType.resource(hostBlock.address(), legacy, hostBlock.dependencies(), range.toString()));
         }
         return resources;
     }
 
     private static void reportMissingEngine(
-            EvaluatedBlock item, String block, String summary, String swarmDescription) {
-        if (item.body().get(block) instanceof Entries) {
-            item.diagnostics()
+            EvaluatedBlock hostBlock, String nestedBlockName, String summary, String swarmDescription) {
+        if (hostBlock.body().get(nestedBlockName) instanceof Entries) {
+            hostBlock
+                    .diagnostics()
                     .add(Diagnostic.error(
                                     summary,
-                                    item.address() + " is configured to join " + swarmDescription
+                                    hostBlock.address() + " is configured to join " + swarmDescription
                                             + ", but has no engine block.",
-                                    item.sourceRanges().getOrDefault(block, item.range()))
+                                    hostBlock.sourceRanges().getOrDefault(nestedBlockName, hostBlock.range()))
                             .withHint("Add engine {} to the host block."));
         }
     }

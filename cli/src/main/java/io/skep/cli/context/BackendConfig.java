@@ -12,7 +12,7 @@ import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.EncryptionKeys;
 import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.core.workspace.Workspace;
-import io.skep.provision.tls.CheckoutKeys;
+import io.skep.provision.tls.TopologyKeyUsage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +56,10 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
     }
 
     /** Returns the settings that a backend takes from the process: environment variables, home directory and clock. */
-    static BackendType.BackendConfig backendEnvironment(SkepCommand skep) {
+    static BackendType.BackendContext backendEnvironment(SkepCommand skep) {
         Map<String, String> environment = skep.context().environment();
         Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-        return Backends.baseConfig(environment, home, skep.context().pace());
+        return Backends.baseContext(environment, home, skep.context().clock());
     }
 
     /** Creates the state store for this backend. */
@@ -70,7 +70,7 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
                 .createStateStore(settings, workspace.directory(), encryption, backendEnvironment(skep));
         store.onChange(skep::markChanged);
         return store.withSharedKeys(
-                new KeyDirectory(workspace.directory()), encryption, new CheckoutKeys(workspace.directory()));
+                new KeyDirectory(workspace.directory()), encryption, new TopologyKeyUsage(workspace.directory()));
     }
 
     /**

@@ -25,7 +25,7 @@ public record CommandContext(
         PrintWriter err,
         Map<String, String> environment,
         Function<Boolean, Terminal> terminal,
-        Pace pace,
+        Pace clock,
         Supplier<Components> components) {
 
     /** Returns the context of the current process. */
@@ -43,7 +43,7 @@ public record CommandContext(
                 new EscapingWriter(err, colored),
                 environment,
                 terminal,
-                pace,
+                clock,
                 components);
     }
 

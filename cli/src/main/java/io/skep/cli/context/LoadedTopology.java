@@ -66,7 +66,7 @@ public record LoadedTopology(
         TopologyReader reader = new TopologyReader(components.blocks(), skep.environment(), problems);
         Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
-                .map(components::complete);
+                .map(components::withDerivedConfiguration);
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
@@ -77,7 +77,7 @@ public record LoadedTopology(
     }
 
     /** Returns a copy whose resolver computes nothing, so that unknown values stay unknown during planning. */
-    public LoadedTopology unresolved() {
+    public LoadedTopology withoutResolver() {
         return new LoadedTopology(topology, policies, problems, files, (_, _) -> Optional.empty(), reader);
     }
 

@@ -28,7 +28,7 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
         Workspace current = skep.workspace();
         TreeMap<String, String> workspaceByLineage = new TreeMap<>();
         TreeMap<String, String> readErrors = new TreeMap<>();
-        for (String name : Workspaces.orLocal(skep, inputs).names()) {
+        for (String name : Workspaces.ofBackendOrLocal(skep, inputs).names()) {
             if (name.equals(current.name())) {
                 continue;
             }

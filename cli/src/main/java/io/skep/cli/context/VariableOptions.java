@@ -41,9 +41,9 @@ public final class VariableOptions {
         return Stream.concat(vars.stream(), varFiles.stream())
                 .sorted((left, right) -> Long.compare(left.sequence(), right.sequence()))
                 .map(OrderedInput::input)
-                .map(each -> each instanceof VariableInput.VarFile(Path file)
+                .map(input -> input instanceof VariableInput.VarFile(Path file)
                         ? new VariableInput.VarFile(directory.resolve(file))
-                        : each)
+                        : input)
                 .toList();
     }
 
@@ -54,7 +54,7 @@ public final class VariableOptions {
     public List<String> toArguments(Set<String> nonSensitive) {
         return Stream.concat(vars.stream(), varFiles.stream())
                 .sorted(Comparator.comparingLong(OrderedInput::sequence))
-                .map(each -> switch (each.input()) {
+                .map(ordered -> switch (ordered.input()) {
                     case VariableInput.VarFile(Path file) -> "-var-file=" + file;
                     case VariableInput.Flag(String name, String text) ->
                         "-var=" + name + "=" + (nonSensitive.contains(name) ? text : "...");

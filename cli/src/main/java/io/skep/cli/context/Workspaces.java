@@ -20,15 +20,15 @@ import java.util.TreeSet;
 public final class Workspaces {
 
     private final Workspace current;
-    private final Optional<Remote> remote;
+    private final Optional<RemoteWorkspaces> remote;
 
-    private record Remote(
+    private record RemoteWorkspaces(
             WorkspaceRegistry registry,
             SortedSet<String> registered,
             StateSettings settings,
-            BackendType.BackendConfig environment) {}
+            BackendType.BackendContext environment) {}
 
-    private Workspaces(Workspace current, Optional<Remote> remote) {
+    private Workspaces(Workspace current, Optional<RemoteWorkspaces> remote) {
         this.current = current;
         this.remote = remote;
     }
@@ -37,11 +37,11 @@ public final class Workspaces {
     public static Workspaces of(SkepCommand skep, List<VariableInput> inputs) {
         Workspace current = skep.workspace();
         StateSettings settings = BackendConfig.settings(current, skep, inputs);
-        BackendType.BackendConfig environment = BackendConfig.backendEnvironment(skep);
+        BackendType.BackendContext environment = BackendConfig.backendEnvironment(skep);
         return new Workspaces(
                 current,
                 Backends.workspaces(settings, environment)
-                        .map(registry -> new Remote(registry, registry.names(), settings, environment)));
+                        .map(registry -> new RemoteWorkspaces(registry, registry.names(), settings, environment)));
     }
 
     /**
@@ -49,7 +49,7 @@ public final class Workspaces {
      * This fallback is needed because scripts select a workspace before they supply the backend's variables, and
      * because a pipeline's credentials may be limited to one workspace.
      */
-    public static Workspaces orLocal(SkepCommand skep, List<VariableInput> inputs) {
+    public static Workspaces ofBackendOrLocal(SkepCommand skep, List<VariableInput> inputs) {
         try {
             return of(skep, inputs);
         } catch (UserError e) {

@@ -37,7 +37,7 @@ public record ClusterHealth(State state, ReadContext context) {
     /** Returns all problems with hosts, engines, nodes and services, except for unreachable hosts. */
     public List<Finding> findings() throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        hosts().forEach(host -> checkHost(host).ifPresent(findings::add));
+        createdHosts().forEach(host -> checkHost(host).ifPresent(findings::add));
         state.resources().values().stream()
                 .filter(ResourceState::isPending)
                 .forEach(resource -> findings.add(new Finding(
@@ -62,7 +62,8 @@ public record ClusterHealth(State state, ReadContext context) {
 
     /** Returns a finding for each host whose engine is running but whose container networking is broken. */
     public List<Finding> checkNetworking() throws InterruptedException {
-        List<Address> hosts = hosts().stream().filter(this::isEngineRunning).toList();
+        List<Address> hosts =
+                createdHosts().stream().filter(this::isEngineRunning).toList();
         try (ExecutorService executor =
                 Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory())) {
             List<Finding> findings = new ArrayList<>();
@@ -169,7 +170,7 @@ public record ClusterHealth(State state, ReadContext context) {
         return findings;
     }
 
-    private List<Address> hosts() {
+    private List<Address> createdHosts() {
         return state.resources().keySet().stream()
                 .filter(address -> address.kind().equals("host") && isCreated(address))
                 .toList();

@@ -43,7 +43,7 @@ public record Example(String name, String summary, String firstCommand) {
 
     private static final String IMAGE_SCRIPT = "make-image.sh";
     private static final String SHARED_IMAGE_SCRIPT = "../images/" + IMAGE_SCRIPT;
-    private static final Pattern MANUAL_LINK = Pattern.compile("\\[([^]]+)]\\(\\.\\./\\.\\./(docs/[^)#]+)[^)]*\\)");
+    private static final Pattern DOCS_LINK = Pattern.compile("\\[([^]]+)]\\(\\.\\./\\.\\./(docs/[^)#]+)[^)]*\\)");
 
     public static Optional<Example> find(String name) {
         return ALL.stream().filter(example -> example.name.equals(name)).findFirst();
@@ -66,7 +66,8 @@ public record Example(String name, String summary, String firstCommand) {
                     .getLocation()
                     .toURI());
             try (FileSystem jarFileSystem = FileSystems.newFileSystem(jar)) {
-                return readFiles(jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
+                return readFiles(
+                        jarFileSystem.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the example " + name + " from " + examples, e);
@@ -91,10 +92,10 @@ public record Example(String name, String summary, String firstCommand) {
     }
 
     private String rewriteRepositoryPaths(String text) {
-        String local =
+        String rewritten =
                 text.replace("./skep -chdir=examples/" + name, "skep").replace(SHARED_IMAGE_SCRIPT, IMAGE_SCRIPT);
-        return MANUAL_LINK
-                .matcher(local)
+        return DOCS_LINK
+                .matcher(rewritten)
                 .replaceAll(link -> link.group(1).equals(link.group(2)) ? "skep's `$2`" : "$1 (skep's `$2`)");
     }
 }

@@ -26,17 +26,17 @@ public record ExampleWriter(Path directory) {
      * The relative paths of the files that were created, that were appended to, and that already existed and were left
      * unchanged.
      */
-    public record Result(List<String> created, List<String> extended, List<String> kept) {}
+    public record WrittenFiles(List<String> created, List<String> appended, List<String> kept) {}
 
     private static final String README = "README.md";
     private static final String GITIGNORE = ".gitignore";
     private static final String IGNORE_COMMENT = "# skep: state and private keys, saved plans, image archives";
-    private static final List<String> IGNORED = List.of(".skep/", "*.plan", "/images/*.tar");
+    private static final List<String> IGNORE_PATTERNS = List.of(".skep/", "*.plan", "/images/*.tar");
     private static final Set<String> SINGLE_FILE_TOPOLOGIES = Set.of("topology.yaml", "topology.yml", "topology.json");
 
-    public Result write(Example example) {
+    public WrittenFiles write(Example example) {
         SortedMap<String, String> files = example.files();
-        Result result = new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        WrittenFiles result = new WrittenFiles(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
             requireNoConflicts(example, files.keySet());
             for (Map.Entry<String, String> file : files.entrySet()) {
@@ -47,7 +47,7 @@ public record ExampleWriter(Path directory) {
                     result.created().add(file.getKey());
                 }
             }
-            ignorePrivateFiles(result);
+            updateGitignore(result);
         } catch (AccessDeniedException e) {
             throw new UserError("Cannot write " + e.getFile() + ": permission denied.", e);
         } catch (IOException e) {
@@ -90,25 +90,26 @@ public record ExampleWriter(Path directory) {
         }
     }
 
-    private void ignorePrivateFiles(Result result) throws IOException {
+    private void updateGitignore(WrittenFiles result) throws IOException {
         if (!exists(GITIGNORE)) {
-            create(GITIGNORE, ignoreBlock(IGNORED));
+            create(GITIGNORE, ignoreBlock(IGNORE_PATTERNS));
             result.created().add(GITIGNORE);
             return;
         }
         Path file = directory.resolve(GITIGNORE);
         // Git reads this file as bytes, so it need not be UTF-8.
-        String before = Files.readString(file, StandardCharsets.ISO_8859_1);
-        List<String> present = before.lines().map(String::strip).toList();
-        List<String> missing =
-                IGNORED.stream().filter(pattern -> !present.contains(pattern)).toList();
+        String existingText = Files.readString(file, StandardCharsets.ISO_8859_1);
+        List<String> existingPatterns = existingText.lines().map(String::strip).toList();
+        List<String> missing = IGNORE_PATTERNS.stream()
+                .filter(pattern -> !existingPatterns.contains(pattern))
+                .toList();
         if (missing.isEmpty()) {
             result.kept().add(GITIGNORE);
             return;
         }
-        String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
+        String separator = existingText.isEmpty() || existingText.endsWith("\n") ? "" : "\n";
         Files.writeString(file, separator + ignoreBlock(missing), StandardOpenOption.APPEND);
-        result.extended().add(GITIGNORE);
+        result.appended().add(GITIGNORE);
     }
 
     private static String ignoreBlock(List<String> patterns) {

@@ -40,7 +40,8 @@ public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> 
         if (!machine.hasDefaultPort()) {
             appendAttribute(text, "port", Integer.toString(machine.port()));
         }
-        machine.knownHosts().ifPresent(known -> appendAttribute(text, "known_hosts", ValuePrinter.quote(known)));
+        machine.knownHosts()
+                .ifPresent(knownHosts -> appendAttribute(text, "known_hosts", ValuePrinter.quote(knownHosts)));
         text.append("}\nengine {}\nswarm { role = ")
                 .append(ValuePrinter.quote(role))
                 .append(" }\n}\n\n");

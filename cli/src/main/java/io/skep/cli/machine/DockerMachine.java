@@ -56,20 +56,20 @@ public final class DockerMachine {
 
     private final String program;
     private final CommandContext context;
-    private final Optional<Path> topology;
+    private final Optional<Path> topologyDirectory;
     private final SkepRunner skep;
 
     /**
      * Creates the command line.
      *
      * @param program the name the program was invoked by
-     * @param topology the directory of a topology whose hosts are listed along with the machines in Docker Machine's
+     * @param topologyDirectory the directory of a topology whose hosts are listed along with the machines in Docker Machine's
      *     store, if any
      */
-    public DockerMachine(String program, CommandContext context, Optional<Path> topology, SkepRunner skep) {
+    public DockerMachine(String program, CommandContext context, Optional<Path> topologyDirectory, SkepRunner skep) {
         this.program = program;
         this.context = context;
-        this.topology = topology;
+        this.topologyDirectory = topologyDirectory;
         this.skep = skep;
     }
 
@@ -90,13 +90,13 @@ public final class DockerMachine {
             context.out().println(MachineHelp.version());
             return SUCCESS;
         }
-        List<String> rest = globals.positional();
-        if (globals.bool("help") || rest.isEmpty() || rest.equals(List.of("help"))) {
+        List<String> commandAndArgs = globals.positional();
+        if (globals.bool("help") || commandAndArgs.isEmpty() || commandAndArgs.equals(List.of("help"))) {
             printHelp(program, context);
             return SUCCESS;
         }
-        boolean help = rest.getFirst().equals("help");
-        String name = help ? rest.get(1) : rest.getFirst();
+        boolean isHelpCommand = commandAndArgs.getFirst().equals("help");
+        String name = isHelpCommand ? commandAndArgs.get(1) : commandAndArgs.getFirst();
         Optional<MachineCommand> command = MachineCommands.find(name);
         if (command.isEmpty()) {
             context.err()
@@ -104,7 +104,11 @@ public final class DockerMachine {
                             + " --help'.");
             return MachineError.FAILED;
         }
-        return runCommand(globals, command.get(), help ? List.of("--help") : rest.subList(1, rest.size()), args);
+        return runCommand(
+                globals,
+                command.get(),
+                isHelpCommand ? List.of("--help") : commandAndArgs.subList(1, commandAndArgs.size()),
+                args);
     }
 
     private int runCommand(ParsedArguments globals, MachineCommand command, List<String> args, List<String> allArgs)
@@ -118,7 +122,7 @@ public final class DockerMachine {
             if (command instanceof MachineCreateCommand create && !helpRequested) {
                 ParsedArguments unparsed = ParsedArguments.unparsed(args, context.environment());
                 flags.addAll(create.selectDriver(new MachineInvocation(
-                                program, globals, command, unparsed, commandLine, context, topology, skep))
+                                program, globals, command, unparsed, commandLine, context, topologyDirectory, skep))
                         .flags());
             }
             ParsedArguments arguments = command.parsesFlags() || helpRequested
@@ -126,15 +130,15 @@ public final class DockerMachine {
                     : ParsedArguments.unparsed(args, context.environment());
             if (helpRequested || (command.parsesFlags() && arguments.bool("help"))) {
                 new MachineHelp(context.out(), program)
-                        .print(
+                        .printCommandHelp(
                                 command,
                                 flags.stream()
-                                        .filter(each -> !each.name().equals("help"))
+                                        .filter(flag -> !flag.name().equals("help"))
                                         .toList());
                 return SUCCESS;
             }
-            command.run(
-                    new MachineInvocation(program, globals, command, arguments, commandLine, context, topology, skep));
+            command.run(new MachineInvocation(
+                    program, globals, command, arguments, commandLine, context, topologyDirectory, skep));
             return SUCCESS;
         } catch (MachineUsageException e) {
             return reportUsageError(e, Optional.of(command), flags);
@@ -161,7 +165,9 @@ public final class DockerMachine {
         context.out().println("Incorrect Usage.");
         context.out().println();
         MachineHelp help = new MachineHelp(context.out(), program);
-        command.ifPresentOrElse(each -> help.print(each, flags), () -> help.printOverview(GLOBAL_FLAGS, MachineCommands.ALL));
+        command.ifPresentOrElse(
+                failedCommand -> help.printCommandHelp(failedCommand, flags),
+                () -> help.printOverview(GLOBAL_FLAGS, MachineCommands.ALL));
         context.err().println(e.getMessage());
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }

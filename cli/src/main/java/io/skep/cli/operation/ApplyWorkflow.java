@@ -112,11 +112,11 @@ public final class ApplyWorkflow {
 
     private ExitCode apply(Plan plan, ValueResolver resolver, String operation, LocalChanges localChanges)
             throws InterruptedException {
-        Instant start = session.skep().context().pace().now();
+        Instant start = session.skep().context().clock().now();
         session.reporter().applyStarted(plan);
         ApplyResult result = execute(plan, resolver, localChanges);
         String elapsed = DurationFormat.total(
-                Duration.between(start, session.skep().context().pace().now()));
+                Duration.between(start, session.skep().context().clock().now()));
         SshConfig ssh = new SshConfig(session.skep());
         try {
             ssh.write(result.state());
@@ -147,7 +147,7 @@ public final class ApplyWorkflow {
         InterruptHandler interruptHandler =
                 new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
-            Preflight preflight = localChanges.before(preflight(interruptHandler), session.reporter());
+            Preflight preflight = localChanges.asPreflightBefore(preflight(interruptHandler), session.reporter());
             return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan);
         }
     }
@@ -157,7 +157,7 @@ public final class ApplyWorkflow {
                 ? (plan, context) -> {
                     checkSwarm(plan, context);
                     new HostPreflight(
-                                    session.skep().context().pace()::now,
+                                    session.skep().context().clock()::now,
                                     listener,
                                     new PreflightReporter(session.reporter()))
                             .check(plan, context);
@@ -168,18 +168,18 @@ public final class ApplyWorkflow {
     private void checkSwarm(Plan plan, ReadContext context) throws InterruptedException {
         List<Diagnostic> diagnostics = SwarmPreflight.check(plan, context);
         session.reporter().diagnostics(diagnostics, TopologySources.of(plan), HostMessages.forPlan(plan));
-        if (diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR)) {
+        if (diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR)) {
             throw new PreflightFailure("This plan would fail partway, for the reasons above. Nothing was changed.");
         }
     }
 
     private String incompleteSummary(Plan plan, ApplyResult result, String operation, String elapsed) {
         String status = result.interrupted() ? "Stopped" : "Failed";
-        String conditions = result.failed().stream()
-                .filter(each -> each.stepId().endsWith("/conditions"))
-                .map(each -> "\n" + each.address() + ": " + each.error())
+        String failedConditions = result.failed().stream()
+                .filter(failure -> failure.stepId().endsWith("/conditions"))
+                .map(failure -> "\n" + failure.address() + ": " + failure.error())
                 .collect(Collectors.joining());
-        return conditions + "\n" + status + " after " + elapsed + ". Steps: "
+        return failedConditions + "\n" + status + " after " + elapsed + ". Steps: "
                 + result.completed().size() + " completed, " + result.failed().size() + " failed, "
                 + result.skipped().size() + " not started.\n"
                 + (result.commonConvergenceOutcome().isPresent()

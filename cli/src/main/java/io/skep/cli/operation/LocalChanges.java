@@ -37,14 +37,15 @@ record LocalChanges(List<LocalSetup> setups) {
             throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + renderList()
                     + "\nRun the command again with -auto-approve.");
         }
-        return ConfirmationPrompt.yes(context, "\nChange this machine?").confirm("the same command with -auto-approve");
+        return ConfirmationPrompt.requiringYes(context, "\nChange this machine?")
+                .confirm("the same command with -auto-approve");
     }
 
     /**
      * Returns a preflight check that makes these changes and then runs {@code next}. Making them during the preflight
      * ensures that nothing is installed if the plan is stale or the state is locked.
      */
-    Preflight before(Preflight next, Reporter reporter) {
+    Preflight asPreflightBefore(Preflight next, Reporter reporter) {
         return (plan, context) -> {
             for (LocalSetup setup : setups) {
                 setup.run(reporter.display()::print);

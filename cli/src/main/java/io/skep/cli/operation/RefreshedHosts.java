@@ -28,13 +28,13 @@ public record RefreshedHosts(State state, SortedMap<Address, Observed> observed,
     public static RefreshedHosts refresh(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
         TreeMap<Address, Resource> hosts = new TreeMap<>(topology.resources());
-        hosts.keySet().removeIf(each -> !each.kind().equals("host"));
+        hosts.keySet().removeIf(address -> !address.kind().equals("host"));
         State state = session.store()
                 .load()
                 .orElseGet(() -> new State("none", 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
         Refresher refresher = new Refresher(
                 session.operationContext(loaded.resolver(), session.reporter().display()));
-        Refresher.Result result = refresher.refresh(state, hosts, topology.name());
+        Refresher.RefreshSnapshot result = refresher.refresh(state, hosts, topology.name());
         TreeMap<Address, Observed> observed = new TreeMap<>(result.observed());
         observed.keySet().retainAll(hosts.keySet());
         return new RefreshedHosts(state, observed, refresher.readContext(state, result));

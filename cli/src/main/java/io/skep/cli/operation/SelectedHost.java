@@ -37,10 +37,10 @@ public record SelectedHost(String name, ResourceState resourceState) {
         Optional<Address> byAddress = HostLookup.find(
                 hosts.values().stream().map(ResourceState::address).toList(), argument);
         return hosts.entrySet().stream()
-                .filter(each -> byAddress
-                        .map(each.getValue().address()::equals)
-                        .orElseGet(() -> hasNetworkAddress(each.getValue(), argument)))
-                .map(each -> new SelectedHost(each.getKey(), each.getValue()))
+                .filter(entry -> byAddress
+                        .map(entry.getValue().address()::equals)
+                        .orElseGet(() -> hasNetworkAddress(entry.getValue(), argument)))
+                .map(entry -> new SelectedHost(entry.getKey(), entry.getValue()))
                 .findFirst()
                 .orElseThrow(() -> new UserError("Host " + argument + " is not in the state."
                         + NameSuggester.closest(argument, hosts.keySet())

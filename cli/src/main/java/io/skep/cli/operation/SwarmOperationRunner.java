@@ -47,7 +47,7 @@ public final class SwarmOperationRunner {
     public SwarmOperationRunner(CommandSession session, LoadedTopology loaded) {
         this.session = session;
         this.loaded = loaded;
-        this.startTime = session.skep().context().pace().now();
+        this.startTime = session.skep().context().clock().now();
     }
 
     /** Returns the time at which the operation started. */

@@ -20,12 +20,12 @@ public final class SwarmQuery {
 
     /** The body of a command that {@link SwarmQuery} runs. */
     @FunctionalInterface
-    public interface Query {
+    public interface QueryAction {
         ExitCode run(CommandSession session, HostAccess access) throws RemoteException, InterruptedException;
     }
 
     /** Runs the query and returns the exit code. */
-    public static int run(SessionOptions options, Query query) throws Exception {
+    public static int run(SessionOptions options, QueryAction query) throws Exception {
         return options.run(session -> session.withTopology((_, loaded) -> {
             Optional<State> state =
                     session.store().load().filter(found -> !found.resources().isEmpty());

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 public record ConfirmationPrompt(CommandContext context, String text, String expectedAnswer) {
 
     /** Creates a prompt that the user confirms by typing {@code yes}. */
-    public static ConfirmationPrompt yes(CommandContext context, String question) {
+    public static ConfirmationPrompt requiringYes(CommandContext context, String question) {
         return new ConfirmationPrompt(context, question + " Type \"yes\" to confirm.", "yes");
     }
 

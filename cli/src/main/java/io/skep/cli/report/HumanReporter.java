@@ -38,7 +38,7 @@ public final class HumanReporter implements Reporter {
         this.detail = detail;
         this.compactWarnings = compactWarnings;
         this.style = terminal.style();
-        this.display = ProgressDisplay.of(terminal, context.out(), context.pace()::now);
+        this.display = ProgressDisplay.of(terminal, context.out(), context.clock()::now);
         this.ticker = Ticker.start(display, terminal.tickInterval());
         this.err = context.err();
     }

@@ -15,13 +15,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class InterruptHandler implements EventListener {
     private final EventListener delegate;
-    private final StopSignal stop;
+    private final StopSignal stopSignal;
     private final Thread applyThread;
     private final AtomicInteger activeRefreshes = new AtomicInteger();
 
-    public InterruptHandler(EventListener delegate, StopSignal stop, Thread applyThread) {
+    public InterruptHandler(EventListener delegate, StopSignal stopSignal, Thread applyThread) {
         this.delegate = delegate;
-        this.stop = stop;
+        this.stopSignal = stopSignal;
         this.applyThread = applyThread;
     }
 
@@ -37,10 +37,10 @@ public final class InterruptHandler implements EventListener {
 
     /** Handles one signal. Never interrupts the apply thread once it may be writing the journal. */
     public void onSignal() {
-        stop.request();
+        stopSignal.request();
         if (activeRefreshes.get() > 0) {
             applyThread.interrupt();
-        } else if (stop.requestCount() > 2) {
+        } else if (stopSignal.requestCount() > 2) {
             Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number());
         }
     }

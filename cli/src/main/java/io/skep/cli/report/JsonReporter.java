@@ -26,7 +26,7 @@ public final class JsonReporter implements Reporter {
     private final Ticker ticker;
 
     public JsonReporter(CommandContext context) {
-        this.output = new JsonProgress(context.out(), context.pace()::now);
+        this.output = new JsonProgress(context.out(), context.clock()::now);
         output.printVersion(SkepVersion.NUMBER);
         this.ticker = Ticker.start(output, Duration.ofSeconds(1));
     }

@@ -54,7 +54,7 @@ public final class Signals implements AutoCloseable {
     private static Object setHandler(String name, Class<?> handlerType, Object newHandler)
             throws ReflectiveOperationException {
         Class<?> signalType = Class.forName("sun.misc.Signal");
-        Object instance = signalType.getConstructor(String.class).newInstance(name);
-        return signalType.getMethod("handle", signalType, handlerType).invoke(null, instance, newHandler);
+        Object signal = signalType.getConstructor(String.class).newInstance(name);
+        return signalType.getMethod("handle", signalType, handlerType).invoke(null, signal, newHandler);
     }
 }

@@ -30,7 +30,7 @@ final class SystemRoots extends TrustManagerFactorySpi {
     /**
      * The locations of the CA bundle, in this order: Debian and Ubuntu; Fedora and RHEL; openSUSE; Alpine and macOS.
      */
-    private static final List<String> BUNDLES = List.of(
+    private static final List<String> CA_BUNDLE_PATHS = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
             "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
             "/etc/ssl/ca-bundle.pem",
@@ -72,7 +72,10 @@ final class SystemRoots extends TrustManagerFactorySpi {
         Optional<Path> bundle = Optional.ofNullable(environment.get("SSL_CERT_FILE"))
                 .filter(file -> !file.isEmpty())
                 .map(Path::of)
-                .or(() -> BUNDLES.stream().map(Path::of).filter(Files::exists).findFirst());
+                .or(() -> CA_BUNDLE_PATHS.stream()
+                        .map(Path::of)
+                        .filter(Files::exists)
+                        .findFirst());
         KeyStore store = KeyStore.getInstance("JKS");
         try {
             store.load(null, null);

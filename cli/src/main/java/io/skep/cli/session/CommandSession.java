@@ -3,11 +3,11 @@ package io.skep.cli.session;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.Checkout;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
+import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.report.HumanReporter;
 import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
@@ -58,8 +58,8 @@ public final class CommandSession implements AutoCloseable {
     private final Reporter reporter;
     private final Components components;
     private final HostConnections connections;
-    private final RejectionTracker rules;
-    private final Checkout checkout;
+    private final RejectionTracker rejectionTracker;
+    private final StateLocalizer stateLocalizer;
     private boolean policyViolated;
     private SortedMap<String, Value> priorOutputs = new TreeMap<>();
     private Optional<BackendConfig> backend = Optional.empty();
@@ -72,16 +72,16 @@ public final class CommandSession implements AutoCloseable {
         this.components = skep.context().components().get();
         this.connections = components
                 .connectionFactory()
-                .apply(skep.dataDirectory(), skep.context().pace());
-        this.checkout = new Checkout(skep);
-        this.rules = new RejectionTracker(components.rules());
+                .apply(skep.dataDirectory(), skep.context().clock());
+        this.stateLocalizer = new StateLocalizer(skep);
+        this.rejectionTracker = new RejectionTracker(components.rules());
     }
 
     /**
      * Runs an action in a new session and returns its exit code. The output options select a JSON or a human-readable
      * reporter, which is notified if the action throws.
      */
-    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, Action action)
+    static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, SessionAction action)
             throws Exception {
         CommandContext context = skep.context();
         try (Reporter reporter = outputOptions.json()
@@ -104,7 +104,7 @@ public final class CommandSession implements AutoCloseable {
 
     /** The body of a command that runs in a session. */
     @FunctionalInterface
-    public interface Action {
+    public interface SessionAction {
         ExitCode run(CommandSession session) throws InterruptedException, RemoteException;
     }
 
@@ -131,7 +131,7 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /** Returns every resource type. */
-    public List<ResourceType> resourceTypes() {
+    public List<ResourceType> allResourceTypes() {
         return components.resourceTypes();
     }
 
@@ -147,7 +147,7 @@ public final class CommandSession implements AutoCloseable {
     private LoadedTopology loadTopology() {
         LoadedTopology loaded = LoadedTopology.read(skep, components, options.variables());
         reporter.diagnostics(loaded.problems(), loaded.sources());
-        loaded.topology().ifPresent(checkout::usePathsFrom);
+        loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
     }
 
@@ -201,7 +201,7 @@ public final class CommandSession implements AutoCloseable {
         backend = Optional.of(
                 BackendConfig.forPlan(skep, plan, options.variables().inputs(skep.directory()))
                         .reusingKeys(backend().encryption()));
-        checkout.usePathsFrom(plan);
+        stateLocalizer.usePathsFrom(plan);
         return plan;
     }
 
@@ -228,7 +228,7 @@ public final class CommandSession implements AutoCloseable {
                 skep.directory(),
                 dataDirectory(),
                 types(),
-                rules.rules(),
+                rejectionTracker.rules(),
                 store(),
                 connections,
                 components.credentials(skep.context().environment()),
@@ -240,20 +240,20 @@ public final class CommandSession implements AutoCloseable {
                     }
                     listener.onEvent(event);
                 },
-                skep.context().pace(),
+                skep.context().clock(),
                 () -> UUID.randomUUID().toString(),
                 options.parallelism(),
                 options.lock().timeout());
     }
 
     public StateStore store() {
-        StateStore store = checkout.localizing(backend().store());
+        StateStore store = stateLocalizer.wrap(backend().store());
         return options.lock().isLockEnabled() ? store : DecoratedStore.unlocked(store);
     }
 
     /** Rejects a plan that needs an SSH key that is not on this machine. */
     public void requireKeys(Plan plan) {
-        checkout.requireKeys(plan, store());
+        stateLocalizer.requireKeys(plan, store());
     }
 
     /**
@@ -283,8 +283,8 @@ public final class CommandSession implements AutoCloseable {
                 && result.plan()
                         .filter(plan -> plan.serial() == 0 && plan.isEmpty())
                         .isPresent()) {
-            EmptyStateGuard unrecorded = new EmptyStateGuard(operationContext, topology, skep.invocation());
-            reporter.diagnostics(unrecorded.check(result.plan().orElseThrow()), Sources.NONE);
+            EmptyStateGuard emptyStateGuard = new EmptyStateGuard(operationContext, topology, skep.invocation());
+            reporter.diagnostics(emptyStateGuard.check(result.plan().orElseThrow()), Sources.NONE);
         }
         result.plan().ifPresent(this::requireKeys);
         return result.plan().filter(plan -> satisfiesPolicies(plan, loaded));
@@ -299,13 +299,13 @@ public final class CommandSession implements AutoCloseable {
                 .flatMap(policy -> policy.check(planJson).stream())
                 .toList();
         reporter.diagnostics(diagnostics, loaded.sources());
-        policyViolated = diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+        policyViolated = diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
         return !policyViolated;
     }
 
     /** Returns the exit code for a failure to plan, which depends on whether a rule or policy rejected the plan. */
     public ExitCode planFailureExitCode() {
-        return rules.hasRejection() || policyViolated ? ExitCode.REFUSED : ExitCode.FAILED;
+        return rejectionTracker.hasRejection() || policyViolated ? ExitCode.REFUSED : ExitCode.FAILED;
     }
 
     @Override

@@ -122,9 +122,9 @@ public final class PlanningOptions {
      */
     public String toArguments(Set<String> nonSensitive) {
         List<String> args = new ArrayList<>();
-        targets.forEach(each -> args.add("-target=" + each));
-        excludes.forEach(each -> args.add("-exclude=" + each));
-        replaces.forEach(each -> args.add("-replace=" + each));
+        targets.forEach(address -> args.add("-target=" + address));
+        excludes.forEach(address -> args.add("-exclude=" + address));
+        replaces.forEach(address -> args.add("-replace=" + address));
         if (refreshOnly) {
             args.add("-refresh-only");
         }

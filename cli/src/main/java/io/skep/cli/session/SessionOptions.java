@@ -37,7 +37,7 @@ public final class SessionOptions {
     }
 
     /** Runs an action in a session with these options and returns the exit code. */
-    public int run(CommandSession.Action action) throws Exception {
+    public int run(CommandSession.SessionAction action) throws Exception {
         return CommandSession.run(skep(), planning, output, action);
     }
 }

@@ -7,26 +7,28 @@ import picocli.CommandLine.Option;
 /** The mutually exclusive options that reduce how much of a plan is shown. By default, the whole plan is shown. */
 public final class ViewOptions {
     @ArgGroup(exclusive = true)
-    private final Choice choice = new Choice();
+    private final DetailFlags detailFlags = new DetailFlags();
 
-    static final class Choice {
+    static final class DetailFlags {
         @Option(names = "--concise", description = "Show one line for each change.")
         private boolean concise;
 
         @Option(names = "--tree", description = "Show one line for each change, below the resource that it depends on.")
         private boolean tree;
 
-        @Option(names = "--summary", description = "Show change counts by resource type, and list the resources to destroy.")
+        @Option(
+                names = "--summary",
+                description = "Show change counts by resource type, and list the resources to destroy.")
         private boolean summary;
     }
 
     public PlanDetail planDetail() {
-        if (choice.concise) {
+        if (detailFlags.concise) {
             return PlanDetail.CONCISE;
         }
-        if (choice.tree) {
+        if (detailFlags.tree) {
             return PlanDetail.TREE;
         }
-        return choice.summary ? PlanDetail.SUMMARY : PlanDetail.FULL;
+        return detailFlags.summary ? PlanDetail.SUMMARY : PlanDetail.FULL;
     }
 }

@@ -23,7 +23,7 @@ public final class SimulatedSkep {
 
     private final Path directory;
     private final Components components;
-    private final Pace pace;
+    private final Pace clock;
     private final Map<String, String> environment;
 
     /** The result of a command: its exit code, standard output and standard error. */
@@ -33,27 +33,27 @@ public final class SimulatedSkep {
      * Creates a runner for a topology directory.
      *
      * @param fleet a fleet that was created for the {@code .skep} subdirectory of that directory
-     * @param pace the fleet's clock
+     * @param clock the fleet's clock
      */
-    public SimulatedSkep(Path directory, SimulatedWorld fleet, Pace pace) {
-        this(directory, Components.withFleet(fleet), pace, Map.of());
+    public SimulatedSkep(Path directory, SimulatedWorld fleet, Pace clock) {
+        this(directory, Components.withFleet(fleet), clock, Map.of());
     }
 
     /** Creates a runner whose fleet is stored in the topology directory, as it is with the real command line. */
-    public SimulatedSkep(Path directory, Pace pace) {
-        this(directory, Components.real(), pace, Map.of());
+    public SimulatedSkep(Path directory, Pace clock) {
+        this(directory, Components.real(), clock, Map.of());
     }
 
-    private SimulatedSkep(Path directory, Components components, Pace pace, Map<String, String> environment) {
+    private SimulatedSkep(Path directory, Components components, Pace clock, Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
         this.directory = directory;
         this.components = components;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     /** Returns a copy that runs commands with the given environment variables. */
     public SimulatedSkep with(Map<String, String> variables) {
-        return new SimulatedSkep(directory, components, pace, variables);
+        return new SimulatedSkep(directory, components, clock, variables);
     }
 
     /** Runs a command, for example {@code type("apply", "-auto-approve")}. */
@@ -66,7 +66,7 @@ public final class SimulatedSkep {
                 new PrintWriter(err),
                 environment,
                 _ -> Terminal.NONE,
-                pace,
+                clock,
                 () -> components);
         List<String> allArgs = new ArrayList<>(List.of("-chdir=" + directory));
         allArgs.addAll(List.of(args));

@@ -39,10 +39,10 @@ final class HostFaults implements Fate {
     private final Map<String, Double> rates = new TreeMap<>();
     private final SplittableRandom random;
     private final SimulatedFleet fleet;
-    private final Pace pace;
+    private final Pace clock;
 
     /** Parses a fault specification such as {@code fail=0.1,seed=7}. */
-    HostFaults(String specification, String host, SimulatedFleet fleet, Pace pace) {
+    HostFaults(String specification, String host, SimulatedFleet fleet, Pace clock) {
         for (String part : specification.split(",", -1)) {
             String[] nameAndRate = part.split("=", 2);
             rates.put(nameAndRate[0], Double.parseDouble(nameAndRate[1]));
@@ -50,13 +50,13 @@ final class HostFaults implements Fate {
         this.random =
                 new SplittableRandom(Double.doubleToLongBits(rates.getOrDefault("seed", 0.0)) * 31 + host.hashCode());
         this.fleet = fleet;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     @Override
     public void before(String host, String operation) throws RemoteException, InterruptedException {
         if (shouldInject("late")) {
-            pace.pause(DELAY);
+            clock.pause(DELAY);
         }
         injectHostFaults(host);
         if (shouldInject("conflict")) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class RoutingConnections implements HostConnections {
 
     private final Path dataDirectory;
-    private final Pace pace;
+    private final Pace clock;
     private final Supplier<HostConnections> delegateFactory;
     private final Supplier<SimulatedMachines> machines = this::machines;
     private @Nullable SimulationFile file;
@@ -32,9 +32,9 @@ public final class RoutingConnections implements HostConnections {
      *
      * @param delegateFactory creates the connections to hosts that are not simulated
      */
-    public RoutingConnections(Path dataDirectory, Pace pace, Supplier<HostConnections> delegateFactory) {
+    public RoutingConnections(Path dataDirectory, Pace clock, Supplier<HostConnections> delegateFactory) {
         this.dataDirectory = dataDirectory;
-        this.pace = pace;
+        this.clock = clock;
         this.delegateFactory = delegateFactory;
         SimulatedMachines.open(dataDirectory, machines);
     }
@@ -49,7 +49,7 @@ public final class RoutingConnections implements HostConnections {
             SimulationFile simulationFile =
                     new SimulationFile(dataDirectory.resolve("simulated").resolve("world"));
             file = simulationFile;
-            current = SimulatedFleet.load(dataDirectory, simulationFile, pace);
+            current = SimulatedFleet.load(dataDirectory, simulationFile, clock);
             fleet = current;
         }
         return current;
@@ -79,11 +79,11 @@ public final class RoutingConnections implements HostConnections {
     }
 
     @Override
-    public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
+    public Connection connect(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
         return SimulatedEndpoint.isSimulated(outputs)
                 ? fleet().connect(host, outputs)
-                : delegate().connect(host, outputs, waiting);
+                : delegate().connect(host, outputs, onWait);
     }
 
     @Override

@@ -38,10 +38,10 @@ final class SimulatedConnection implements Connection {
     }
 
     private <T> T execute(String description, HostOperation<T> operation) throws RemoteException, InterruptedException {
-        Fate fate = fleet.fate(machineNumber);
-        fate.before(hostName, description);
+        Fate faultInjector = fleet.faultInjectorFor(machineNumber);
+        faultInjector.before(hostName, description);
         T result = operation.apply(fleet.requireReachable(machineNumber, hostName));
-        fate.after(hostName, description);
+        faultInjector.after(hostName, description);
         return result;
     }
 
@@ -62,15 +62,15 @@ final class SimulatedConnection implements Connection {
     @Override
     public int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
-        CommandResult output = execute(
+        CommandResult commandResult = execute(
                 "run " + command,
                 host -> runBuiltin(command)
                         .or(() -> host.computer().respond(command))
                         .orElseGet(() -> new CommandResult(
                                 127, "", "sh: 1: " + command.line().split(" ", 2)[0] + ": not found\n")));
-        output.stdout().lines().forEach(out);
-        output.stderr().lines().forEach(err);
-        return output.exitCode();
+        commandResult.stdout().lines().forEach(out);
+        commandResult.stderr().lines().forEach(err);
+        return commandResult.exitCode();
     }
 
     private Optional<CommandResult> runBuiltin(Command command) {
@@ -83,16 +83,16 @@ final class SimulatedConnection implements Connection {
     }
 
     private CommandResult runAndPersist(SimulatedHost host, Command command) {
-        CommandResult output = respond(host, command);
+        CommandResult commandResult = respond(host, command);
         host.afterCommand(command);
         fleet.persist(host);
-        return output;
+        return commandResult;
     }
 
     @Override
-    public CommandResult runDetached(String id, Command command, Consumer<String> lines)
+    public CommandResult runDetached(String id, Command command, Consumer<String> onOutputLine)
             throws RemoteException, InterruptedException {
-        CommandResult output = execute(
+        CommandResult commandResult = execute(
                 "detached " + command,
                 host -> host.computer().detachedResult(id).orElseGet(() -> {
                     CommandResult result = host.isDiskFull() ? DISK_FULL_RESULT : respond(host, command);
@@ -101,8 +101,8 @@ final class SimulatedConnection implements Connection {
                     fleet.persist(host);
                     return result;
                 }));
-        output.stdout().lines().forEach(lines);
-        return output;
+        commandResult.stdout().lines().forEach(onOutputLine);
+        return commandResult;
     }
 
     private CommandResult respond(SimulatedHost host, Command command) {
@@ -112,7 +112,7 @@ final class SimulatedConnection implements Connection {
         return host.computer()
                 .respond(command)
                 .map(fleet::applyPortBlocks)
-                .map(response -> SimulatedInspection.withClock(command, response, fleet.clock(host)))
+                .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
                         "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: "
@@ -127,7 +127,7 @@ final class SimulatedConnection implements Connection {
     @Override
     public void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException {
         execute("upload", host -> {
-            checkDisk(host, path);
+            requireDiskSpace(host, path);
             host.computer().writeFile(path, content);
             fleet.persist(host);
             return path;
@@ -137,7 +137,7 @@ final class SimulatedConnection implements Connection {
     @Override
     public void upload(Path file, String path) throws RemoteException, InterruptedException {
         execute("upload", host -> {
-            checkDisk(host, path);
+            requireDiskSpace(host, path);
             try {
                 host.computer().uploadArchive(file, path);
             } catch (IOException e) {
@@ -148,7 +148,7 @@ final class SimulatedConnection implements Connection {
         });
     }
 
-    private void checkDisk(SimulatedHost host, String path) throws RemoteException {
+    private void requireDiskSpace(SimulatedHost host, String path) throws RemoteException {
         if (host.isDiskFull()) {
             throw new RemoteException(hostName + ": cannot write " + path + ": No space left on device", false);
         }
@@ -156,11 +156,11 @@ final class SimulatedConnection implements Connection {
 
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {
-        fleet.fate(machineNumber).before(hostName, "dial");
+        fleet.faultInjectorFor(machineNumber).before(hostName, "dial");
         SimulatedHost host = fleet.requireReachable(machineNumber, hostName);
         if (!host.computer().isEngineRunning()) {
             throw new RemoteException(hostName + ": nothing is listening on " + socketPath, true);
         }
-        return new SimulatedStream(host.engine().dial(socketPath), fleet.fate(machineNumber), hostName);
+        return new SimulatedStream(host.engine().dial(socketPath), fleet.faultInjectorFor(machineNumber), hostName);
     }
 }

@@ -49,28 +49,33 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     private final Path dataDirectory;
     private final SimulationStore store;
-    private final Pace pace;
-    private final Fate fate;
+    private final Pace clock;
+    private final Fate faultInjector;
     private final FakeSwarms swarms;
     private final SimulatedMachines machines;
     private final Supplier<SimulatedMachines> machinesSupplier = this::machines;
     private final SortedMap<Integer, SimulatedHost> hosts = new TreeMap<>();
     private final Map<Integer, SimulatedHost> unreachableHosts = new ConcurrentHashMap<>();
     private final Set<String> blockedAddresses = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, HostFaults> faults = new ConcurrentHashMap<>();
+    private final Map<Integer, HostFaults> faultsByMachineNumber = new ConcurrentHashMap<>();
     private final int runNumber;
 
     private SimulatedFleet(
-            Path dataDirectory, SortedMap<String, String> stored, SimulationStore store, Pace pace, Fate fate) {
+            Path dataDirectory,
+            SortedMap<String, String> storedEntries,
+            SimulationStore store,
+            Pace clock,
+            Fate faultInjector) {
         this.dataDirectory = dataDirectory;
         this.store = store;
-        this.pace = pace;
-        this.fate = fate;
-        this.runNumber = Integer.parseInt(stored.getOrDefault(RUN_NUMBER_KEY, "0")) + 1;
-        this.swarms = new FakeSwarms(stored, store);
-        this.machines = new SimulatedMachines(stored, store, pace::now, fate, this::onMachineDestroyed);
+        this.clock = clock;
+        this.faultInjector = faultInjector;
+        this.runNumber = Integer.parseInt(storedEntries.getOrDefault(RUN_NUMBER_KEY, "0")) + 1;
+        this.swarms = new FakeSwarms(storedEntries, store);
+        this.machines =
+                new SimulatedMachines(storedEntries, store, clock::now, faultInjector, this::onMachineDestroyed);
         for (SimulatedMachine machine : machines.all()) {
-            Optional.ofNullable(stored.get(COMPUTER_KEY_PREFIX + machine.number()))
+            Optional.ofNullable(storedEntries.get(COMPUTER_KEY_PREFIX + machine.number()))
                     .ifPresent(text -> {
                         SimulatedHost host = host(machine);
                         host.computer().restore(text);
@@ -83,18 +88,18 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
      * Creates an empty fleet that exists only in memory.
      *
      * @param dataDirectory the {@code .skep} directory of the topology that will use the fleet
-     * @param pace the fleet's clock
-     * @param fate decides which operations fail
+     * @param clock the fleet's clock
+     * @param faultInjector decides which operations fail
      */
-    public static SimulatedFleet inMemory(Path dataDirectory, Pace pace, Fate fate) {
-        SimulatedFleet fleet = new SimulatedFleet(dataDirectory, pace, fate);
+    public static SimulatedFleet inMemory(Path dataDirectory, Pace clock, Fate faultInjector) {
+        SimulatedFleet fleet = new SimulatedFleet(dataDirectory, clock, faultInjector);
         fleet.open();
         return fleet;
     }
 
     /** Creates an empty fleet in memory. The simulated driver cannot use it until {@link #open} is called. */
-    protected SimulatedFleet(Path dataDirectory, Pace pace, Fate fate) {
-        this(dataDirectory, new TreeMap<>(), SimulationStore.NONE, pace, fate);
+    protected SimulatedFleet(Path dataDirectory, Pace clock, Fate faultInjector) {
+        this(dataDirectory, new TreeMap<>(), SimulationStore.NONE, clock, faultInjector);
     }
 
     /** Registers this fleet with the simulated driver until it is closed. */
@@ -105,8 +110,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     /**
      * Loads the fleet that is stored in a file. Every change is written to the file before any client can observe it.
      */
-    static SimulatedFleet load(Path dataDirectory, SimulationFile file, Pace pace) {
-        return new SimulatedFleet(dataDirectory, file.entries(), file, pace, Fate.KIND);
+    static SimulatedFleet load(Path dataDirectory, SimulationFile file, Pace clock) {
+        return new SimulatedFleet(dataDirectory, file.entries(), file, clock, Fate.KIND);
     }
 
     /** Returns the machines, for use by the simulated driver. */
@@ -172,24 +177,24 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     private synchronized void makeUnreachable(String name, Duration duration, boolean reboots) {
         SimulatedHost host = host(machine(name));
-        host.makeUnreachable(pace.now().plus(duration), reboots);
+        host.makeUnreachable(clock.now().plus(duration), reboots);
         unreachableHosts.put(host.machine().number(), host);
     }
 
     /** Repairs all hosts: makes them reachable again, clears full disks and removes clock skew. */
     public synchronized void mend() {
         hosts.values().forEach(host -> {
-            host.fillDisk(false);
+            host.setDiskFull(false);
             host.engine().skew(Duration.ZERO);
             host.makeUnreachable(Instant.MIN, false);
-            host.checkReachable(pace.now());
+            host.checkReachable(clock.now());
         });
         unreachableHosts.clear();
     }
 
     /** Sets whether a host's disk is full. */
     public void fillDisk(String name, boolean full) {
-        host(machine(name)).fillDisk(full);
+        host(machine(name)).setDiskFull(full);
     }
 
     /** Removes Docker's firewall rules from a host, as reloading a firewall does. They return when its engine restarts. */
@@ -215,8 +220,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     /** Returns the time on a host's clock. */
-    Instant clock(SimulatedHost host) {
-        return pace.now().plus(host.engine().skew());
+    Instant timeOn(SimulatedHost host) {
+        return clock.now().plus(host.engine().skew());
     }
 
     /** Makes a host drop all port probes from other hosts. */
@@ -288,22 +293,22 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     /** Returns the fault injector for a host: its own if it has faults configured, otherwise the fleet's. */
-    Fate fate(int number) {
-        Optional<SimulatedMachine> faultyMachine = machines.findByNumber(number)
+    Fate faultInjectorFor(int machineNumber) {
+        Optional<SimulatedMachine> faultyMachine = machines.findByNumber(machineNumber)
                 .filter(machine -> !machine.faults().isEmpty());
-        if (faultyMachine.isPresent() && faults.isEmpty()) {
+        if (faultyMachine.isPresent() && faultsByMachineNumber.isEmpty()) {
             // Store the run number so that the next process gets a different sequence of faults.
             store.put(RUN_NUMBER_KEY, () -> Integer.toString(runNumber));
         }
         return faultyMachine.isEmpty()
-                ? fate
-                : faults.computeIfAbsent(
-                        number,
+                ? faultInjector
+                : faultsByMachineNumber.computeIfAbsent(
+                        machineNumber,
                         _ -> new HostFaults(
                                 faultyMachine.get().faults(),
                                 faultyMachine.get().tag().name() + runNumber,
                                 this,
-                                pace));
+                                clock));
     }
 
     /**
@@ -311,11 +316,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
      *
      * @throws RemoteException if the host does not exist, is still booting or is unreachable
      */
-    SimulatedHost requireReachable(int number, String name) throws RemoteException {
-        Instant now = pace.now();
+    SimulatedHost requireReachable(int machineNumber, String name) throws RemoteException {
+        Instant now = clock.now();
         unreachableHosts.values().removeIf(host -> host.checkReachable(now));
-        SimulatedMachine machine =
-                machines.findByNumber(number).orElseThrow(() -> new RemoteException(name + ": no route to host", true));
+        SimulatedMachine machine = machines.findByNumber(machineNumber)
+                .orElseThrow(() -> new RemoteException(name + ": no route to host", true));
         SimulatedHost host = host(machine);
         if (now.isBefore(machine.bootedAt()) || !host.checkReachable(now)) {
             throw new RemoteException(name + ": connection timed out", true);
@@ -330,31 +335,31 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     @Override
     public Connection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        int number = SimulatedEndpoint.machineNumber(host, outputs);
+        int machineNumber = SimulatedEndpoint.machineNumber(host, outputs);
         String name = SimulatedEndpoint.hostName(host, outputs);
-        fate(number).before(name, "look");
-        requireReachable(number, name);
+        faultInjectorFor(machineNumber).before(name, "look");
+        requireReachable(machineNumber, name);
         SimulatedEndpoint.authenticate(
                 name,
                 outputs,
-                machines.findByNumber(number)
+                machines.findByNumber(machineNumber)
                         .map(SimulatedMachine::authorizedKey)
                         .orElse(""));
-        return new SimulatedConnection(this, number, name);
+        return new SimulatedConnection(this, machineNumber, name);
     }
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        Instant deadline = pace.now().plus(BOOT_TIMEOUT);
+        Instant deadline = clock.now().plus(BOOT_TIMEOUT);
         while (true) {
             try {
                 return look(host, outputs);
             } catch (RemoteException e) {
-                if (!e.retryable() || !pace.now().isBefore(deadline)) {
+                if (!e.retryable() || !clock.now().isBefore(deadline)) {
                     throw e;
                 }
             }
-            pace.pause(RETRY_INTERVAL);
+            clock.pause(RETRY_INTERVAL);
         }
     }
 

@@ -44,7 +44,7 @@ final class SimulatedHost {
         return computer.isDiskFull();
     }
 
-    void fillDisk(boolean full) {
+    void setDiskFull(boolean full) {
         computer.setDiskFull(full);
     }
 

@@ -9,7 +9,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 
 /** A stream to a simulated engine, whose response can be lost through an injected fault. */
-record SimulatedStream(RemoteStream delegate, Fate fate, String host) implements RemoteStream {
+record SimulatedStream(RemoteStream delegate, Fate faultInjector, String host) implements RemoteStream {
 
     @Override
     public InputStream in() {
@@ -61,7 +61,7 @@ record SimulatedStream(RemoteStream delegate, Fate fate, String host) implements
             }
             faultChecked = true;
             try {
-                fate.after(host, "dial");
+                faultInjector.after(host, "dial");
             } catch (RemoteException e) {
                 throw new IOException(e.getMessage(), e);
             } catch (InterruptedException e) {

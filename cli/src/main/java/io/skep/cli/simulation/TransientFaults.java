@@ -14,14 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TransientFaults implements Fate {
 
-    private final Pace pace;
+    private final Pace clock;
     private final Map<String, HostFaults> faultsByHost = new ConcurrentHashMap<>();
     private volatile Optional<ActiveFaults> active = Optional.empty();
 
     private record ActiveFaults(String rates, SimulatedFleet fleet) {}
 
-    public TransientFaults(Pace pace) {
-        this.pace = pace;
+    public TransientFaults(Pace clock) {
+        this.clock = clock;
     }
 
     /**
@@ -58,6 +58,6 @@ public final class TransientFaults implements Fate {
 
     private Optional<HostFaults> faultsFor(String host) {
         return active.map(current ->
-                faultsByHost.computeIfAbsent(host, _ -> new HostFaults(current.rates(), host, current.fleet(), pace)));
+                faultsByHost.computeIfAbsent(host, _ -> new HostFaults(current.rates(), host, current.fleet(), clock)));
     }
 }

@@ -55,7 +55,8 @@ public final class ControlCharacters {
     }
 
     private static boolean isControl(char character) {
-        boolean reorders = (character >= 0x202a && character <= 0x202e) || (character >= 0x2066 && character <= 0x2069);
-        return reorders || (Character.isISOControl(character) && character != '\n' && character != '\t');
+        boolean isBidiControl =
+                (character >= 0x202a && character <= 0x202e) || (character >= 0x2066 && character <= 0x2069);
+        return isBidiControl || (Character.isISOControl(character) && character != '\n' && character != '\t');
     }
 }

@@ -14,7 +14,7 @@ public final class EscapingWriter extends PrintWriter {
 
     /** Wraps a writer. {@code colored} is called only when a color code is written. */
     public EscapingWriter(PrintWriter target, BooleanSupplier colored) {
-        super(new Filter(target, colored), true);
+        super(new EscapingFilter(target, colored), true);
         this.target = target;
     }
 
@@ -28,11 +28,11 @@ public final class EscapingWriter extends PrintWriter {
         return target.checkError();
     }
 
-    private static final class Filter extends Writer {
+    private static final class EscapingFilter extends Writer {
         private final PrintWriter target;
         private final BooleanSupplier colored;
 
-        Filter(PrintWriter target, BooleanSupplier colored) {
+        EscapingFilter(PrintWriter target, BooleanSupplier colored) {
             this.target = target;
             this.colored = colored;
         }

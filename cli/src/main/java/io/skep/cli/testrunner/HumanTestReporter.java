@@ -44,7 +44,7 @@ public final class HumanTestReporter implements TestReporter {
 
     @Override
     public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
-        problems.forEach(each -> printDiagnostic(each, sources));
+        problems.forEach(problem -> printDiagnostic(problem, sources));
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class HumanTestReporter implements TestReporter {
                     .or(() -> result.plan().map((Plan plan) -> PlanView.render(plan, result.priorOutputs(), style)));
             details.ifPresent(text -> printLine("\n" + text.stripTrailing() + "\n"));
         }
-        result.diagnostics().forEach(each -> printDiagnostic(each, result.sources()));
+        result.diagnostics().forEach(diagnostic -> printDiagnostic(diagnostic, result.sources()));
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class HumanTestReporter implements TestReporter {
         problems.forEach(problem -> printDiagnostic(problem, Sources.NONE));
         if (!remaining.isEmpty()) {
             err.println("These resources were not destroyed after " + file.name() + ":");
-            remaining.forEach(each -> err.println("  - " + each));
+            remaining.forEach(address -> err.println("  - " + address));
             err.flush();
         }
     }

@@ -34,11 +34,11 @@ final class InjectedEvents {
             FAULTS);
 
     private final Block block;
-    private final Diagnostics problems;
+    private final Diagnostics diagnostics;
 
-    InjectedEvents(Block block, Diagnostics problems) {
+    InjectedEvents(Block block, Diagnostics diagnostics) {
         this.block = block;
-        this.problems = problems;
+        this.diagnostics = diagnostics;
     }
 
     private static Attribute hostListAttribute(String name, String description) {
@@ -55,19 +55,19 @@ final class InjectedEvents {
                         Set.of(),
                         expression -> {
                             ExpressionSession.EvaluationResult result = expressions.evaluate(expression);
-                            result.diagnostics().forEach(problems::add);
+                            result.diagnostics().forEach(diagnostics::add);
                             return result.value();
                         },
-                        problems)
+                        diagnostics)
                 .values();
         Entries faults = Values.entriesOf(events, "faults");
         new SimulatedDriver()
                 .problems(Entries.NONE.with("faults", faults))
-                .forEach(item -> problems.error("Invalid faults", item, rangeOf("faults")));
+                .forEach(problem -> diagnostics.error("Invalid faults", problem, rangeOf("faults")));
         for (String event : Set.of("vanish", "reboot", "cut", "fill_disk")) {
             Values.textsOf(events, event).stream()
                     .filter(host -> sandbox.resolveHostName(host).isEmpty())
-                    .forEach(host -> problems.error(
+                    .forEach(host -> diagnostics.error(
                             "No such host",
                             "Host " + host + " does not exist in the simulation before this run. "
                                     + (sandbox.hostNames().isEmpty()
@@ -75,7 +75,7 @@ final class InjectedEvents {
                                             : "Existing hosts: " + String.join(", ", sandbox.hostNames()) + "."),
                             rangeOf(event)));
         }
-        if (!problems.hasErrors()) {
+        if (!diagnostics.hasErrors()) {
             applyEvents(sandbox, events, faults);
         }
     }
@@ -83,7 +83,7 @@ final class InjectedEvents {
     private SourceRange rangeOf(String attribute) {
         return block.body()
                 .attribute(attribute)
-                .map(item -> item.expression().range())
+                .map(entry -> entry.expression().range())
                 .orElse(block.header());
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Reports test progress and results as JSON lines, with the message types and keys of {@code terraform test -json}. */
 public final class JsonTestReporter implements TestReporter {
 
-    private static final PlanJson JSON = new PlanJson(SkepVersion.NUMBER);
+    private static final PlanJson PLAN_JSON = new PlanJson(SkepVersion.NUMBER);
 
     private final JsonProgress output;
     private final boolean verbose;
@@ -40,16 +40,16 @@ public final class JsonTestReporter implements TestReporter {
         JsonWriter.Fields runsByFile = JsonWriter.object();
         files.forEach(file -> runsByFile.with(
                 file.name(), file.runs().stream().map(TestRun::name).toList()));
-        int runs = files.stream().mapToInt(file -> file.runs().size()).sum();
+        int runCount = files.stream().mapToInt(file -> file.runs().size()).sum();
         output.printMessage(
-                "Found " + files.size() + " test files and " + runs + " runs",
+                "Found " + files.size() + " test files and " + runCount + " runs",
                 "test_abstract",
                 JsonWriter.object().with("test_abstract", runsByFile));
     }
 
     @Override
     public void invalidFiles(Collection<Diagnostic> problems, Sources sources) {
-        problems.forEach(each -> output.printDiagnostic(each, sources));
+        problems.forEach(problem -> output.printDiagnostic(problem, sources));
     }
 
     @Override
@@ -68,19 +68,20 @@ public final class JsonTestReporter implements TestReporter {
         JsonWriter.Fields location =
                 locationFields(file).with("@testrun", result.run().name());
         if (verbose && result.state().isPresent()) {
-            location.with("test_state", result.state().map(JSON::stateDocument).orElseThrow());
+            location.with(
+                    "test_state", result.state().map(PLAN_JSON::stateDocument).orElseThrow());
             output.printMessage("State after " + result.run().name(), "test_state", location);
         } else if (verbose && result.plan().isPresent()) {
             location.with(
                     "test_plan",
                     result.plan()
-                            .map(plan -> JSON.planDocument(plan, Optional.empty()))
+                            .map(plan -> PLAN_JSON.planDocument(plan, Optional.empty()))
                             .orElseThrow());
             output.printMessage("Plan for " + result.run().name(), "test_plan", location);
         }
         result.diagnostics()
-                .forEach(each -> output.printDiagnostic(
-                        each,
+                .forEach(diagnostic -> output.printDiagnostic(
+                        diagnostic,
                         result.sources(),
                         locationFields(file).with("@testrun", result.run().name())));
     }
@@ -92,14 +93,15 @@ public final class JsonTestReporter implements TestReporter {
 
     @Override
     public void teardownFailed(TestFile file, List<Diagnostic> problems, List<Address> remaining) {
-        problems.forEach(each -> output.printDiagnostic(each, Sources.NONE, locationFields(file)));
-        List<JsonWriter.Fields> failed = remaining.stream()
+        problems.forEach(problem -> output.printDiagnostic(problem, Sources.NONE, locationFields(file)));
+        List<JsonWriter.Fields> failedResources = remaining.stream()
                 .map(address -> JsonWriter.object().with("instance", address.toString()))
                 .toList();
         output.printMessage(
                 "Resources not destroyed after " + file.name() + ": " + remaining.size(),
                 "test_cleanup",
-                locationFields(file).with("test_cleanup", JsonWriter.object().with("failed_resources", failed)));
+                locationFields(file)
+                        .with("test_cleanup", JsonWriter.object().with("failed_resources", failedResources)));
     }
 
     @Override
@@ -126,7 +128,7 @@ public final class JsonTestReporter implements TestReporter {
 
     private void printFileStatus(TestFile file, String progress, Optional<TestStatus> status) {
         JsonWriter.Fields fields = JsonWriter.object().with("path", file.name()).with("progress", progress);
-        status.ifPresent(each -> fields.with("status", each.label()));
+        status.ifPresent(finalStatus -> fields.with("status", finalStatus.label()));
         output.printMessage(
                 file.name() + "... " + status.map(TestStatus::label).orElse(progress),
                 "test_file",
@@ -138,7 +140,7 @@ public final class JsonTestReporter implements TestReporter {
                 .with("path", file.name())
                 .with("run", run.name())
                 .with("progress", progress);
-        status.ifPresent(each -> fields.with("status", each.label()));
+        status.ifPresent(finalStatus -> fields.with("status", finalStatus.label()));
         output.printMessage(
                 "  \"" + run.name() + "\"... " + status.map(TestStatus::label).orElse(progress),
                 "test_run",

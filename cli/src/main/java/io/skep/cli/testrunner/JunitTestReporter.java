@@ -30,17 +30,17 @@ import javax.xml.stream.XMLStreamWriter;
  */
 public final class JunitTestReporter implements TestReporter {
 
-    private final Path target;
+    private final Path reportFile;
     private final Map<String, List<TestRunResult>> suites = new TreeMap<>();
     private final Map<String, String> teardownErrors = new TreeMap<>();
 
     /**
      * Creates a reporter.
      *
-     * @param target the report file, which is overwritten if it exists
+     * @param reportFile the report file, which is overwritten if it exists
      */
-    public JunitTestReporter(Path target) {
-        this.target = target;
+    public JunitTestReporter(Path reportFile) {
+        this.reportFile = reportFile;
     }
 
     @Override
@@ -85,11 +85,11 @@ public final class JunitTestReporter implements TestReporter {
             }
             xml.writeEndDocument();
             xml.close();
-            Files.writeString(target, text + "\n");
+            Files.writeString(reportFile, text + "\n");
         } catch (XMLStreamException e) {
             throw new IllegalStateException("cannot write XML", e);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + target, e);
+            throw new UncheckedIOException("cannot write " + reportFile, e);
         }
     }
 
@@ -100,11 +100,11 @@ public final class JunitTestReporter implements TestReporter {
         xml.writeAttribute("skipped", count(cases, TestStatus.SKIP));
         xml.writeAttribute("failures", count(cases, TestStatus.FAIL));
         xml.writeAttribute("errors", count(cases, TestStatus.ERROR));
-        for (TestRunResult each : cases) {
+        for (TestRunResult result : cases) {
             xml.writeStartElement("testcase");
-            xml.writeAttribute("name", each.run().name());
+            xml.writeAttribute("name", result.run().name());
             xml.writeAttribute("classname", name);
-            writeStatus(xml, each);
+            writeStatus(xml, result);
             xml.writeEndElement();
         }
         if (teardownErrors.containsKey(name)) {
@@ -130,7 +130,7 @@ public final class JunitTestReporter implements TestReporter {
         xml.writeAttribute(
                 "message",
                 result.diagnostics().stream()
-                        .filter(each -> each.severity() == Severity.ERROR)
+                        .filter(diagnostic -> diagnostic.severity() == Severity.ERROR)
                         .map(Diagnostic::summary)
                         .findFirst()
                         .orElse(""));
@@ -144,7 +144,7 @@ public final class JunitTestReporter implements TestReporter {
 
     private static String count(List<TestRunResult> cases, TestStatus status) {
         return Long.toString(
-                cases.stream().filter(each -> each.status() == status).count());
+                cases.stream().filter(result -> result.status() == status).count());
     }
 
     /** Replaces the control characters that XML does not allow. */

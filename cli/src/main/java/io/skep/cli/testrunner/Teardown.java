@@ -36,24 +36,25 @@ final class Teardown {
     /**
      * Destroys all resources and returns the problems that occurred.
      *
-     * @param loaded the most recently loaded topology
+     * @param loadedTopology the most recently loaded topology
      */
-    List<Diagnostic> destroy(LoadedTopology loaded) throws InterruptedException {
-        if (loaded.topology().isEmpty()) {
+    List<Diagnostic> destroy(LoadedTopology loadedTopology) throws InterruptedException {
+        if (loadedTopology.topology().isEmpty()) {
             return List.of();
         }
         List<Diagnostic> problems = new ArrayList<>();
-        OperationContext context = sandbox.operationContext(loaded.resolver());
+        OperationContext context = sandbox.operationContext(loadedTopology.resolver());
         try {
             PlanResult planResult = new PlanOperation(context)
-                    .run(withoutPreventDestroy(loaded.topology().get()), PlanOptions.DESTROY);
+                    .run(withoutPreventDestroy(loadedTopology.topology().get()), PlanOptions.DESTROY);
             if (planResult.plan().isPresent()) {
                 ApplyResult applyResult = new ApplyOperation(context, new StopSignal())
                         .run(planResult.plan().get());
                 applyResult
                         .failed()
-                        .forEach(each -> problems.add(Diagnostic.error(
-                                "Destroy failed", each.address() + ": " + each.title() + ": " + each.error())));
+                        .forEach(failure -> problems.add(Diagnostic.error(
+                                "Destroy failed",
+                                failure.address() + ": " + failure.title() + ": " + failure.error())));
             } else {
                 planResult.diagnostics().forEach(problems::add);
             }
@@ -73,21 +74,21 @@ final class Teardown {
     private static Topology withoutPreventDestroy(Topology topology) {
         Directives directives = topology.directives();
         TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directives.lifecycles());
-        lifecycles.replaceAll((_, each) -> new Lifecycle(
+        lifecycles.replaceAll((_, lifecycle) -> new Lifecycle(
                 Values.bool(false),
-                each.ignoresAll(),
-                each.ignoredPaths(),
-                each.createBeforeDestroy(),
-                each.triggers(),
-                each.preconditions(),
-                each.postconditions(),
-                each.location()));
+                lifecycle.ignoresAll(),
+                lifecycle.ignoredPaths(),
+                lifecycle.createBeforeDestroy(),
+                lifecycle.triggers(),
+                lifecycle.preconditions(),
+                lifecycle.postconditions(),
+                lifecycle.location()));
         return topology.with(new Directives(
                 lifecycles,
                 directives.moves(),
                 directives.removals(),
                 directives.imports(),
                 directives.checks(),
-                directives.outputs()));
+                directives.outputPreconditions()));
     }
 }

@@ -62,7 +62,7 @@ final class TestFileRunner {
         sandbox.clearFaults();
         runOutputs.put(run.name(), new Entries(result.outputs()));
         if (executor.loadedTopology()
-                .filter(each -> each.topology().isPresent())
+                .filter(loaded -> loaded.topology().isPresent())
                 .isPresent()) {
             lastTopology = executor.loadedTopology();
         }

@@ -121,7 +121,7 @@ final class TestRunExecutor {
         LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs);
         loadedTopology = Optional.of(loaded);
         reportVariableErrors(loaded);
-        topology = loaded.topology().map(new TestTopology(sandbox.directory())::prepare);
+        topology = loaded.topology().map(new SandboxTopologyAdapter(sandbox.directory())::prepare);
         Optional<ExpressionSession> expressions = loaded.reader().expressionSession();
         if (topology.isEmpty() || expressions.isEmpty() || !evaluation.canContinue()) {
             failIfApplyWasSkipped("variable validation");
@@ -148,13 +148,13 @@ final class TestRunExecutor {
     private void reportVariableErrors(LoadedTopology loaded) {
         List<Diagnostic> otherProblems = new ArrayList<>(loaded.problems());
         boolean anyExpected = false;
-        for (Map.Entry<String, List<Diagnostic>> rejected :
+        for (Map.Entry<String, List<Diagnostic>> variableErrors :
                 loaded.reader().validationErrors().entrySet()) {
-            otherProblems.removeAll(rejected.getValue());
-            boolean expected = evaluation.acceptIfExpected("var." + rejected.getKey());
+            otherProblems.removeAll(variableErrors.getValue());
+            boolean expected = evaluation.acceptIfExpected("var." + variableErrors.getKey());
             anyExpected |= expected;
             if (!expected) {
-                rejected.getValue().forEach(evaluation::report);
+                variableErrors.getValue().forEach(evaluation::report);
             }
         }
         if (!anyExpected) {
@@ -180,7 +180,7 @@ final class TestRunExecutor {
         if (run.worldBlock().isPresent()) {
             Diagnostics problems = new Diagnostics();
             ExpressionSession session = TestSnapshot.fromState(desired, loaded.resolver(), sandbox.state())
-                    .expressions(expressions, runOutputs, sandbox.hostNames(), Optional.empty());
+                    .expressionSession(expressions, runOutputs, sandbox.hostNames(), Optional.empty());
             new InjectedEvents(run.worldBlock().get(), problems).inject(sandbox, session);
             problems.forEach(evaluation::report);
         }
@@ -194,12 +194,12 @@ final class TestRunExecutor {
                 .flatMap(check -> CheckResults.failures(check).stream())
                 .toList();
         for (Diagnostic problem : planResult.diagnostics()) {
-            Optional<Address> rejected = planResult.failedConditions().entrySet().stream()
-                    .filter(each -> each.getValue().contains(problem))
+            Optional<Address> failedResource = planResult.failedConditions().entrySet().stream()
+                    .filter(entry -> entry.getValue().contains(problem))
                     .map(Map.Entry::getKey)
                     .findFirst();
             // Checks are evaluated again at the end of the run, when more values are known.
-            if (rejected.filter(evaluation::acceptIfExpected).isEmpty() && !checkFailures.contains(problem)) {
+            if (failedResource.filter(evaluation::acceptIfExpected).isEmpty() && !checkFailures.contains(problem)) {
                 evaluation.report(problem);
             }
         }
@@ -217,7 +217,7 @@ final class TestRunExecutor {
         boolean passed = true;
         for (Policy policy : policies) {
             List<Diagnostic> violations = policy.check(planValue);
-            passed &= violations.stream().noneMatch(each -> each.severity() == Severity.ERROR);
+            passed &= violations.stream().noneMatch(violation -> violation.severity() == Severity.ERROR);
             if (!violations.isEmpty() && !evaluation.acceptIfExpected("policy." + policy.name())) {
                 violations.forEach(evaluation::report);
             }
@@ -250,7 +250,7 @@ final class TestRunExecutor {
         }
         if (evaluation.canContinue()) {
             AssertionCheck assertions = new AssertionCheck(
-                    snapshot.expressions(expressions, runOutputs, sandbox.hostNames(), plan),
+                    snapshot.expressionSession(expressions, runOutputs, sandbox.hostNames(), plan),
                     evaluation,
                     run.applies());
             run.assertions().forEach(assertions::check);

@@ -33,29 +33,29 @@ final class TestSandbox implements AutoCloseable {
     private static final Duration REBOOT_DURATION = Duration.ofSeconds(30);
     private static final Duration INDEFINITELY = Duration.ofDays(36_500);
 
-    private final String name;
+    private final String testFileName;
     private final Path directory;
-    private final FakePace pace = new FakePace();
-    private final TransientFaults faults = new TransientFaults(pace);
+    private final FakePace clock = new FakePace();
+    private final TransientFaults faults = new TransientFaults(clock);
     private final SimulatedFleet fleet;
     private final Components components;
-    private final StateStore store;
+    private final StateStore stateStore;
 
     /**
      * Creates an empty sandbox in a temporary directory.
      *
-     * @param name the name of the test file; the same name always produces the same simulation
+     * @param testFileName the name of the test file; the same name always produces the same simulation
      */
-    TestSandbox(String name, Components realComponents) {
-        this.name = name;
+    TestSandbox(String testFileName, Components realComponents) {
+        this.testFileName = testFileName;
         try {
             this.directory = Files.createTempDirectory("skep-test");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a temporary directory for the simulation", e);
         }
-        this.fleet = SimulatedFleet.inMemory(dataDirectory(), pace, faults);
+        this.fleet = SimulatedFleet.inMemory(dataDirectory(), clock, faults);
         this.components = realComponents.simulateAllHosts(fleet);
-        this.store = new LocalStateStore(dataDirectory(), components.types(), pace);
+        this.stateStore = new LocalStateStore(dataDirectory(), components.types(), clock);
     }
 
     /** Returns components that create all hosts in this sandbox. */
@@ -76,19 +76,19 @@ final class TestSandbox implements AutoCloseable {
     }
 
     OperationContext operationContext(ValueResolver resolver) {
-        UUID lineage = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        UUID lineage = UUID.nameUUIDFromBytes(testFileName.getBytes(StandardCharsets.UTF_8));
         return new OperationContext(
                 directory,
                 dataDirectory(),
                 components.types(),
                 components.rules(),
-                store,
+                stateStore,
                 new SimulatedConnections(fleet),
                 CredentialStore.NONE,
                 _ -> Optional.empty(),
                 resolver,
                 _ -> {},
-                pace,
+                clock,
                 lineage::toString,
                 1,
                 Duration.ZERO);
@@ -96,7 +96,7 @@ final class TestSandbox implements AutoCloseable {
 
     /** Returns the current state. */
     Optional<State> state() {
-        return store.load();
+        return stateStore.load();
     }
 
     /** Returns the names of the existing hosts, in creation order. */
@@ -130,8 +130,8 @@ final class TestSandbox implements AutoCloseable {
         fleet.fillDisk(resolveHostName(host).orElseThrow(), true);
     }
 
-    void advanceClock(Duration time) throws InterruptedException {
-        pace.pause(time);
+    void advanceClock(Duration duration) throws InterruptedException {
+        clock.pause(duration);
     }
 
     /** Injects faults at the given rates until {@link #clearFaults} is called. */

@@ -91,7 +91,7 @@ final class TestSnapshot {
      *
      * @param runOutputs the outputs of earlier runs, by run name
      */
-    ExpressionSession expressions(
+    ExpressionSession expressionSession(
             ExpressionSession topologySession, Entries runOutputs, List<String> hosts, Optional<Plan> plan) {
         TreeMap<String, Value> extraScope = new TreeMap<>();
         extraScope.put("output", new Entries(outputs()));

@@ -45,33 +45,34 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
             return "Nothing to audit. No host in this topology has been created yet.";
         }
         return hosts.stream()
-                .map(each -> each.audit()
-                        .map(audit -> table(audit) + each.host() + ": " + totals(audit) + "\n")
-                        .orElse("Error: " + each.host() + " is unreachable: " + each.reason() + ".\n"))
+                .map(hostResult -> hostResult
+                        .audit()
+                        .map(audit -> renderTable(audit) + hostResult.host() + ": " + formatTotals(audit) + "\n")
+                        .orElse("Error: " + hostResult.host() + " is unreachable: " + hostResult.reason() + ".\n"))
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
     }
 
-    private String table(HostAudit audit) {
+    private String renderTable(HostAudit audit) {
         Table table = new Table("CONTROL", "RESULT", "TITLE", "REASON");
-        visibleLines(audit)
-                .forEach(line -> table.addRow(
-                        line.control().number(),
-                        line.result().status().label(),
-                        line.control().title(),
-                        line.result().reason()));
+        visibleEntries(audit)
+                .forEach(entry -> table.addRow(
+                        entry.control().number(),
+                        entry.result().status().label(),
+                        entry.control().title(),
+                        entry.result().reason()));
         return table.isEmpty() ? "" : table.render();
     }
 
-    private static String totals(HostAudit audit) {
+    private static String formatTotals(HostAudit audit) {
         return Arrays.stream(ControlStatus.values())
                 .map(status -> audit.count(status) + " " + status.label())
                 .collect(Collectors.joining(", "));
     }
 
-    private List<HostAudit.Entry> visibleLines(HostAudit audit) {
+    private List<HostAudit.EvaluatedControl> visibleEntries(HostAudit audit) {
         return audit.entries().stream()
-                .filter(line -> !failedOnly || line.result().status() == ControlStatus.FAIL)
+                .filter(entry -> !failedOnly || entry.result().status() == ControlStatus.FAIL)
                 .toList();
     }
 
@@ -94,17 +95,17 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
             }
             host.with(
                     "items",
-                    visibleLines(audit).stream().map(AuditView::lineJson).toList());
+                    visibleEntries(audit).stream().map(AuditView::entryJson).toList());
         });
         return host.withIf(result.audit().isEmpty(), "why", result.reason());
     }
 
-    private static JsonWriter.Fields lineJson(HostAudit.Entry line) {
+    private static JsonWriter.Fields entryJson(HostAudit.EvaluatedControl entry) {
         return JsonWriter.object()
-                .with("number", line.control().number())
-                .with("title", line.control().title())
-                .with("verdict", jsonName(line.result().status()))
-                .with("why", line.result().reason());
+                .with("number", entry.control().number())
+                .with("title", entry.control().title())
+                .with("verdict", jsonName(entry.result().status()))
+                .with("why", entry.result().reason());
     }
 
     private static String jsonName(ControlStatus status) {

@@ -18,7 +18,7 @@ record CertificateSummary(RefreshResult refresh) {
     private static final String VALID = "valid";
     private static final String CERTIFICATE = "certificate";
     private static final Set<String> STATUS_PATHS = Set.of(CERTIFICATE, "tls." + CERTIFICATE);
-    private static final Set<String> KINDS = Set.of("tls", "client", "engine");
+    private static final Set<String> KINDS_WITH_CERTIFICATES = Set.of("tls", "client", "engine");
     private static final int DATE_LENGTH = 10;
 
     /** Returns whether any engine has a certificate. */
@@ -62,7 +62,8 @@ record CertificateSummary(RefreshResult refresh) {
 
     /** Returns the status of a resource's certificate, or empty if it has none. */
     static Optional<String> statusOf(Address address, Observed observed) {
-        if (!KINDS.contains(address.kind()) || !(observed instanceof Observed.Present(Entries values, Entries _))) {
+        if (!KINDS_WITH_CERTIFICATES.contains(address.kind())
+                || !(observed instanceof Observed.Present(Entries values, Entries _))) {
             return Optional.empty();
         }
         return Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CERTIFICATE);
@@ -76,10 +77,10 @@ record CertificateSummary(RefreshResult refresh) {
             default -> "The certificate authority";
         };
         boolean startsWithVerb = status.matches("(ends|expired|lacks|trusts) .*");
-        String predicate = address.kind().equals("tls") && !startsWithVerb
+        String statusPhrase = address.kind().equals("tls") && !startsWithVerb
                 ? ": " + status
                 : startsWithVerb ? " " + status.replaceFirst("^lacks ", "is missing ") : " is " + status;
-        return subject + StatusWording.reword(predicate) + ". Run `skep apply` to fix it.";
+        return subject + StatusWording.reword(statusPhrase) + ". Run `skep apply` to fix it.";
     }
 
     /**
@@ -88,8 +89,8 @@ record CertificateSummary(RefreshResult refresh) {
      */
     static boolean isStatusOnlyChange(Change change) {
         return change instanceof Change.Update update
-                && KINDS.contains(update.address().kind())
-                && update.differences().stream().allMatch(each -> STATUS_PATHS.contains(each.path()));
+                && KINDS_WITH_CERTIFICATES.contains(update.address().kind())
+                && update.differences().stream().allMatch(difference -> STATUS_PATHS.contains(difference.path()));
     }
 
     private static String toDate(String timestamp) {

@@ -18,14 +18,14 @@ import java.util.SortedMap;
  * Renders the results of {@code skep doctor} as tables or as JSON. Has no side effects.
  *
  * @param hosts the hosts that responded, by name
- * @param legacy the legacy swarm containers on those hosts
+ * @param legacyContainers the legacy swarm containers on those hosts
  */
 public record DoctorView(
         SortedMap<String, HostInspection> hosts,
         List<SwarmPort> ports,
         List<PortProbeResult> probes,
         List<Finding> findings,
-        List<LegacyStatus> legacy) {
+        List<LegacyStatus> legacyContainers) {
 
     private static final String FORMAT_VERSION = "1.0";
     private static final int KILOBYTES_PER_MEGABYTE = 1024;
@@ -43,8 +43,9 @@ public record DoctorView(
                 inspection.clockSkew().isZero() ? "ok" : inspection.clockSkew().toSeconds() + " s",
                 inspection.mtu() < 0 ? "-" : Integer.toString(inspection.mtu())));
         text.append(table.render());
-        text.append(new LegacySwarmView(legacy).text());
-        ports.forEach(port -> matrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
+        text.append(new LegacySwarmView(legacyContainers).text());
+        ports.forEach(
+                port -> renderMatrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
         if (findings.isEmpty()) {
             return text.append("\nNo problems found.").toString();
         }
@@ -65,7 +66,7 @@ public record DoctorView(
     }
 
     /** Returns the connectivity matrix of a port, with a row for each source and a column for each destination. */
-    private Optional<String> matrix(SwarmPort port) {
+    private Optional<String> renderMatrix(SwarmPort port) {
         List<PortProbeResult> portProbes =
                 probes.stream().filter(probe -> probe.port().equals(port)).toList();
         if (portProbes.isEmpty()) {
@@ -88,10 +89,10 @@ public record DoctorView(
             String[] row = new String[header.length];
             row[0] = "from " + source;
             for (int column = 0; column < destinations.size(); column++) {
-                String target = destinations.get(column);
+                String destination = destinations.get(column);
                 row[column + 1] = portProbes.stream()
                         .filter(probe ->
-                                probe.from().equals(source) && probe.to().equals(target))
+                                probe.from().equals(source) && probe.to().equals(destination))
                         .findFirst()
                         .map(probe -> label(probe.state()))
                         .orElse("");
@@ -101,7 +102,7 @@ public record DoctorView(
         return Optional.of(table.render());
     }
 
-    private static String label(PortProbeResult.State state) {
+    private static String label(PortProbeResult.PortState state) {
         return switch (state) {
             case OPEN -> "open";
             case BLOCKED -> "BLOCKED";
@@ -120,7 +121,9 @@ public record DoctorView(
                 .with(
                         "hosts",
                         hosts.entrySet().stream().map(DoctorView::hostJson).toList())
-                .with("legacy_swarm", legacy.stream().map(LegacySwarmJson::of).toList())
+                .with(
+                        "legacy_swarm",
+                        legacyContainers.stream().map(LegacySwarmJson::of).toList())
                 .with(
                         "ports",
                         probes.stream()

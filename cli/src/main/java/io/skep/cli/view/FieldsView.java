@@ -21,12 +21,12 @@ public record FieldsView(String path, String programName) {
             FieldDescription field = FieldDescription.of(attribute.name(), attribute);
             table.addRow(field.path(), field.typeName(), field.defaultValue(), description(field));
         }
-        for (Nested each : schema.blocks()) {
+        for (Nested block : schema.blocks()) {
             table.addRow(
-                    each.name() + (each.labelled().isEmpty() ? " { }" : " \"LABEL\" { }"),
-                    each.repeated() ? "blocks" : "block",
-                    each.required() ? "required" : "",
-                    programName + " explain " + path + "." + each.name());
+                    block.name() + (block.labelled().isEmpty() ? " { }" : " \"LABEL\" { }"),
+                    block.repeated() ? "blocks" : "block",
+                    block.required() ? "required" : "",
+                    programName + " explain " + path + "." + block.name());
         }
         return table.isEmpty() ? path + " has no fields." : table.render().stripTrailing();
     }

@@ -23,22 +23,22 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
         for (String discovery :
                 containers.stream().map(LegacyStatus::discovery).distinct().toList()) {
             List<LegacyStatus> members = containers.stream()
-                    .filter(each -> each.discovery().equals(discovery))
+                    .filter(member -> member.discovery().equals(discovery))
                     .toList();
             text.append("\nLegacy swarm ").append(discovery).append('\n');
             Table table = new Table("HOST", "ROLE", "CONTAINER", "STATE", "STRATEGY", "ADVERTISES", "IMAGE");
-            members.forEach(each -> table.addRow(
-                    each.host().label(),
-                    each.role().keyword(),
-                    each.container() + (each.managed() ? "" : " (unmanaged)"),
-                    each.running() ? "running" : "stopped",
-                    each.strategy(),
-                    each.advertise(),
-                    each.image()));
+            members.forEach(member -> table.addRow(
+                    member.host().label(),
+                    member.role().keyword(),
+                    member.container() + (member.managed() ? "" : " (unmanaged)"),
+                    member.running() ? "running" : "stopped",
+                    member.strategy(),
+                    member.advertise(),
+                    member.image()));
             text.append(table.render());
-            members.forEach(each -> each.info()
+            members.forEach(member -> member.info()
                     .filter(info -> info.error().isEmpty())
-                    .ifPresent(info -> text.append(renderPool(each, info))));
+                    .ifPresent(info -> text.append(renderPool(member, info))));
         }
         return text.toString();
     }
@@ -55,12 +55,13 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
     /** Returns one message for each problem that needs attention. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
-        for (LegacyStatus each : containers) {
-            String name = each.container() + " on " + each.host().label();
-            if (!each.running()) {
+        for (LegacyStatus container : containers) {
+            String name = container.container() + " on " + container.host().label();
+            if (!container.running()) {
                 problems.add("Legacy swarm container " + name + " is not running.");
-            } else if (each.role() == LegacyRole.MANAGER) {
-                each.info()
+            } else if (container.role() == LegacyRole.MANAGER) {
+                container
+                        .info()
                         .map(LegacyInfo::error)
                         .filter(error -> !error.isEmpty())
                         .ifPresent(

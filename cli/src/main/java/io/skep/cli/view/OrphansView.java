@@ -12,26 +12,27 @@ import org.jspecify.annotations.Nullable;
  * Renders orphaned hosts as a table or as JSON. An orphan is a host that is tagged with the topology's name but is not
  * in the state of any workspace that skep could read.
  *
- * @param tagged the result of the search for tagged hosts, which includes the drivers that could not be queried
+ * @param searchResult the result of the search for tagged hosts, which includes the drivers that could not be queried
  * @param unreadableWorkspaces the reason that a workspace's state could not be read, by workspace name; its hosts may
  *     be listed as orphans
  */
 public record OrphansView(
-        String topology,
-        List<TaggedHosts.Host> orphans,
-        TaggedHosts tagged,
+        String topologyName,
+        List<TaggedHosts.TaggedHost> orphans,
+        TaggedHosts searchResult,
         SortedMap<String, String> unreadableWorkspaces) {
     private static final String FORMAT_VERSION = "1.0";
 
     /** Returns one line for each driver or workspace that could not be checked, or an empty string if there is none. */
     public String warnings() {
         StringBuilder text = new StringBuilder();
-        if (!tagged.unavailableDrivers().isEmpty()) {
+        if (!searchResult.unavailableDrivers().isEmpty()) {
             text.append("Skipped drivers that this machine has no access to: ")
-                    .append(String.join(", ", tagged.unavailableDrivers()))
+                    .append(String.join(", ", searchResult.unavailableDrivers()))
                     .append(".\n");
         }
-        tagged.failures()
+        searchResult
+                .failures()
                 .forEach((driver, reason) -> text.append("The list may be incomplete. Cannot query driver ")
                         .append(driver)
                         .append(": ")
@@ -48,10 +49,10 @@ public record OrphansView(
     /** Returns the table, without a trailing newline. */
     public String text() {
         if (orphans.isEmpty()) {
-            return "No orphans. Every host found with the topology tag \"" + topology + "\" is in the state.";
+            return "No orphans. Every host found with the topology tag \"" + topologyName + "\" is in the state.";
         }
         Table table = new Table("HOST", "NAME", "DRIVER", "ID", "LINEAGE");
-        for (TaggedHosts.Host orphan : orphans) {
+        for (TaggedHosts.TaggedHost orphan : orphans) {
             table.addRow(
                     orphan.tagged().tag().address().toString(),
                     orphan.tagged().tag().name(),
@@ -66,15 +67,15 @@ public record OrphansView(
     public Map<String, @Nullable Object> json() {
         return JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
-                .with("topology", topology)
+                .with("topology", topologyName)
                 .with("orphans", orphans.stream().map(OrphansView::hostJson).toList())
-                .with("silent", tagged.failures())
-                .with("closed", List.copyOf(tagged.unavailableDrivers()))
+                .with("silent", searchResult.failures())
+                .with("closed", List.copyOf(searchResult.unavailableDrivers()))
                 .with("unread", unreadableWorkspaces)
                 .map();
     }
 
-    private static Map<String, @Nullable Object> hostJson(TaggedHosts.Host host) {
+    private static Map<String, @Nullable Object> hostJson(TaggedHosts.TaggedHost host) {
         return JsonWriter.object()
                 .with("address", host.tagged().tag().address().toString())
                 .with("name", host.tagged().tag().name())

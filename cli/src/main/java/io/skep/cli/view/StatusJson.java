@@ -52,7 +52,7 @@ public final class StatusJson {
             List<String> problems) {
         List<Object> resources = new ArrayList<>();
         for (Address address : state.resources().keySet()) {
-            resources.add(resource(address, refresh.observed().getOrDefault(address, new Observed.Absent())));
+            resources.add(resourceJson(address, refresh.observed().getOrDefault(address, new Observed.Absent())));
         }
         return JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
@@ -61,18 +61,20 @@ public final class StatusJson {
                 .with(
                         "unfinished",
                         state.resources().values().stream()
-                                .filter(each -> each.status() != ResourceStatus.SETTLED)
-                                .map(each -> each.address().toString())
+                                .filter(resourceState -> resourceState.status() != ResourceStatus.SETTLED)
+                                .map(resourceState -> resourceState.address().toString())
                                 .toList())
-                .with("drift", refresh.drift().stream().map(StatusJson::drift).toList())
-                .with("swarm", swarm.map(StatusJson::swarm).orElse(null))
+                .with(
+                        "drift",
+                        refresh.drift().stream().map(StatusJson::driftJson).toList())
+                .with("swarm", swarm.map(StatusJson::swarmJson).orElse(null))
                 .with("legacy_swarm", legacy.stream().map(LegacySwarmJson::of).toList())
                 .with("problems", problems)
                 .withIf(managerError.isPresent(), "error", managerError.orElse(""))
                 .map();
     }
 
-    private static Map<String, @Nullable Object> resource(Address address, Observed observed) {
+    private static Map<String, @Nullable Object> resourceJson(Address address, Observed observed) {
         JsonWriter.Fields fields = JsonWriter.object().with("address", address.toString());
         switch (observed) {
             case Observed.Present(var _, Entries outputs) -> {
@@ -91,7 +93,7 @@ public final class StatusJson {
         return fields.map();
     }
 
-    private static Map<String, @Nullable Object> drift(Change change) {
+    private static Map<String, @Nullable Object> driftJson(Change change) {
         List<String> paths = change instanceof Change.Update(var _, var _, var _, List<Difference> differences)
                 ? differences.stream().map(Difference::path).toList()
                 : List.of();
@@ -102,38 +104,44 @@ public final class StatusJson {
                 .map();
     }
 
-    private static Map<String, @Nullable Object> swarm(SwarmStatus swarm) {
+    private static Map<String, @Nullable Object> swarmJson(SwarmStatus swarm) {
         return JsonWriter.object()
                 .with("id", swarm.id())
                 .with("managers", swarm.managerCount())
                 .with("reachable_managers", swarm.reachableManagerCount())
                 .with("managers_that_may_fail", swarm.quorumMargin())
                 .with("authority_ends", formatTime(swarm.caExpiry()))
-                .with("nodes", swarm.nodes().stream().map(StatusJson::node).toList())
+                .with("nodes", swarm.nodes().stream().map(StatusJson::nodeJson).toList())
                 .with(
                         "services",
                         swarm.services().stream()
-                                .map(each -> JsonWriter.object()
-                                        .with("name", each.name())
-                                        .with("ours", each.managed())
-                                        .with("mode", each.mode())
-                                        .with("running", each.running())
-                                        .with("wanted", each.desired())
-                                        .with("update", each.updateState())
-                                        .with("image", each.image())
-                                        .with("recent_failures", each.failures().count())
+                                .map(service -> JsonWriter.object()
+                                        .with("name", service.name())
+                                        .with("ours", service.managed())
+                                        .with("mode", service.mode())
+                                        .with("running", service.running())
+                                        .with("wanted", service.desired())
+                                        .with("update", service.updateState())
+                                        .with("image", service.image())
+                                        .with(
+                                                "recent_failures",
+                                                service.failures().count())
                                         .map())
                                 .toList())
                 .with(
                         "subnets",
                         swarm.subnets().stream()
-                                .map(usage -> JsonWriter.object().with("network", usage.network()).with("subnet", usage.subnet()).with("used", usage.used()).with("capacity", usage.capacity())
+                                .map(usage -> JsonWriter.object()
+                                        .with("network", usage.network())
+                                        .with("subnet", usage.subnet())
+                                        .with("used", usage.used())
+                                        .with("capacity", usage.capacity())
                                         .map())
                                 .toList())
                 .map();
     }
 
-    private static Map<String, @Nullable Object> node(NodeStatus node) {
+    private static Map<String, @Nullable Object> nodeJson(NodeStatus node) {
         return JsonWriter.object()
                 .with("id", node.id())
                 .with("hostname", node.hostname())

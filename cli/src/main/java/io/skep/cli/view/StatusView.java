@@ -68,9 +68,9 @@ public final class StatusView {
         problems.addAll(legacy.problems());
         managerError.ifPresent(problems::add);
         state.resources().values().stream()
-                .filter(each -> each.status() != ResourceStatus.SETTLED)
-                .forEach(each -> problems.add(
-                        each.address() + " has an unfinished change. Run `skep plan` to see what remains."));
+                .filter(resource -> resource.status() != ResourceStatus.SETTLED)
+                .forEach(resource -> problems.add(
+                        resource.address() + " has an unfinished change. Run `skep plan` to see what remains."));
         refresh.drift().stream()
                 .filter(change -> !CertificateSummary.isStatusOnlyChange(change) && !isStopped(change.address()))
                 .forEach(change -> problems.add(describeDrift(change)));
@@ -139,7 +139,7 @@ public final class StatusView {
             }
             case Observed.Absent _
             when state.resource(address)
-                    .filter(each -> each.status() == ResourceStatus.MAKING)
+                    .filter(resource -> resource.status() == ResourceStatus.MAKING)
                     .isPresent() -> "not created";
             case Observed.Present _ -> "running";
             case Observed.Absent _ -> "missing";
@@ -266,12 +266,12 @@ public final class StatusView {
 
     /** Returns the host's label, followed by its {@code name} attribute if that differs. Commands accept both. */
     private String displayName(Address host) {
-        String label = host.current().label();
+        String label = host.withoutDeposedSuffix().label();
         return label
                 + Values.textOf(refresh.context().outputs(host), "name")
                         .filter(name -> !name.equals(label))
                         .map(name -> " (" + name + ")")
                         .orElse("")
-                + (host.isFormer() ? " (deposed)" : "");
+                + (host.isDeposed() ? " (deposed)" : "");
     }
 }

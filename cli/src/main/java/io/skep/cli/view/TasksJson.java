@@ -20,11 +20,11 @@ public final class TasksJson {
     public static Map<String, @Nullable Object> of(List<TaskInfo> tasks) {
         return JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
-                .with("tasks", tasks.stream().map(TasksJson::task).toList())
+                .with("tasks", tasks.stream().map(TasksJson::taskJson).toList())
                 .map();
     }
 
-    private static Map<String, @Nullable Object> task(TaskInfo task) {
+    private static Map<String, @Nullable Object> taskJson(TaskInfo task) {
         return JsonWriter.object()
                 .with("id", task.id())
                 .with("name", task.name())

@@ -40,7 +40,7 @@ public record TasksView(Instant now) {
     }
 
     private static String withoutDigest(String image) {
-        int digest = image.indexOf("@sha256:");
-        return digest < 0 ? image : image.substring(0, digest);
+        int digestIndex = image.indexOf("@sha256:");
+        return digestIndex < 0 ? image : image.substring(0, digestIndex);
     }
 }

@@ -91,7 +91,7 @@ class EveryFieldTest extends FieldScenarios {
     }
 
     @Override
-    protected Pace pace() {
+    protected Pace clock() {
         return Pace.real();
     }
 

@@ -106,11 +106,11 @@ final class ArchiveFixtures {
                 },
                 _ -> {});
         TreeSet<String> images = new TreeSet<>(List.of("shop:1"));
-        new BundleBuilder(project.file("archive.skepbundle"), new BundleBuilder.Engine.Archive(engine), images)
+        new BundleBuilder(project.file("archive.skepbundle"), new BundleBuilder.EngineSelection.Archive(engine), images)
                 .build(docker);
         new BundleBuilder(
                         project.file("packages.skepbundle"),
-                        new BundleBuilder.Engine.Packages(parts.file("debs")),
+                        new BundleBuilder.EngineSelection.Packages(parts.file("debs")),
                         images)
                 .build(docker);
     }

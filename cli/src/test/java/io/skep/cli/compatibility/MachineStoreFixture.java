@@ -7,7 +7,7 @@ import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
-import io.skep.provision.tls.StoreAuthority;
+import io.skep.provision.tls.StandaloneAuthority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -44,9 +44,9 @@ final class MachineStoreFixture {
     }
 
     private static void writeCertificates(Project project) throws IOException {
-        StoreAuthority authority = StoreAuthority.create("fixture", VALIDITY, ISSUED);
-        StoreAuthority.CertificateAndKey client = authority.issueClient("fixture", VALIDITY, ISSUED);
-        StoreAuthority.CertificateAndKey server = authority.issueServer("127.0.0.1", VALIDITY, ISSUED);
+        StandaloneAuthority authority = StandaloneAuthority.create("fixture", VALIDITY, ISSUED);
+        StandaloneAuthority.CertificateAndKey client = authority.issueClient("fixture", VALIDITY, ISSUED);
+        StandaloneAuthority.CertificateAndKey server = authority.issueServer("127.0.0.1", VALIDITY, ISSUED);
         project.write("store/certs/ca.pem", authority.certificate());
         project.write("store/certs/ca-key.pem", authority.key());
         project.write("store/certs/cert.pem", client.certificate());

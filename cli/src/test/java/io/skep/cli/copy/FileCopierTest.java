@@ -3,12 +3,12 @@ package io.skep.cli.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.provision.copy.LocalFileTree;
-import io.skep.provision.copy.FileCopier;
-import io.skep.provision.copy.CopyLocation;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakePace;
+import io.skep.provision.copy.CopyLocation;
+import io.skep.provision.copy.FileCopier;
+import io.skep.provision.copy.LocalFileTree;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package io.skep.cli.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.machine.MachineCliFixture.Result;
-import io.skep.provision.tls.StoreAuthority;
+import io.skep.provision.tls.StandaloneAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ class DamagedStoreTest {
         assertThat(Files.readString(file)).isEqualTo(before);
 
         Instant issuedAt = Instant.now().minus(Duration.ofDays(9));
-        StoreAuthority expired = StoreAuthority.create("somebody", Duration.ofDays(1), issuedAt);
+        StandaloneAuthority expired = StandaloneAuthority.create("somebody", Duration.ofDays(1), issuedAt);
         Files.writeString(file, expired.certificate());
         Files.writeString(store.resolve("certs/ca-key.pem"), expired.key());
         assertThat(cli.run("create", "-d", "none", "--url", "u", "m2").err())

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class MachineCliFixture {
     private final Map<String, String> environment = new TreeMap<>();
     private Supplier<Components> components = Components::real;
-    private Pace pace = Pace.real();
+    private Pace clock = Pace.real();
     private Optional<Path> topology = Optional.empty();
 
     /** The exit code and output of a command. */
@@ -43,7 +43,7 @@ public final class MachineCliFixture {
     /** Runs subsequent commands against simulated hosts, with the given clock. */
     MachineCliFixture withSimulation(SimulatedWorld simulation, Pace time) {
         components = () -> Components.real().simulateAllHosts(simulation);
-        pace = time;
+        clock = time;
         return this;
     }
 
@@ -76,7 +76,7 @@ public final class MachineCliFixture {
                 new PrintWriter(err, true),
                 environment,
                 Terminal::detect,
-                pace,
+                clock,
                 components);
     }
 

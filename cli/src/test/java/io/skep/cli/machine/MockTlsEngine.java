@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.skep.cli.machine.host.TlsEngineClient;
-import io.skep.provision.tls.StoreAuthority;
+import io.skep.provision.tls.StandaloneAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -47,9 +47,10 @@ record MockTlsEngine(HttpsServer server) implements AutoCloseable {
     }
 
     private static SSLContext sslContext(Path store) throws IOException, GeneralSecurityException {
-        StoreAuthority authority = new StoreAuthority(
+        StandaloneAuthority authority = new StandaloneAuthority(
                 Files.readString(store.resolve("certs/ca.pem")), Files.readString(store.resolve("certs/ca-key.pem")));
-        StoreAuthority.CertificateAndKey pair = authority.issueServer("127.0.0.1", Duration.ofDays(1), Instant.now());
+        StandaloneAuthority.CertificateAndKey pair =
+                authority.issueServer("127.0.0.1", Duration.ofDays(1), Instant.now());
         Path directory = Files.createDirectory(store.resolve("server"));
         Files.writeString(directory.resolve("cert.pem"), pair.certificate());
         Files.writeString(directory.resolve("key.pem"), pair.key());

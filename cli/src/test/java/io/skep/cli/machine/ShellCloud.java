@@ -48,15 +48,15 @@ record ShellCloud(MachineCliFixture cli, SimulatedWorld simulation, MockTlsEngin
     static ShellCloud create(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
         Path store = directory.resolve("store");
         // Certificates are validated against the real clock.
-        FakePace pace = new FakePace();
-        pace.pause(Duration.between(pace.now(), Instant.now()));
-        SimulatedWorld simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), pace, Fate.KIND);
+        FakePace clock = new FakePace();
+        clock.pause(Duration.between(clock.now(), Instant.now()));
+        SimulatedWorld simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), clock, Fate.KIND);
         MachineCliFixture cli = new MachineCliFixture(store)
                 .withEnv("PATH", directory.toString())
                 .withEnv(
                         "SHELL_PROGRAM",
                         ShellPlugin.install(directory, CLOUD_SCRIPT).toString())
-                .withSimulation(simulation, pace);
+                .withSimulation(simulation, clock);
         cli.runSuccessfully("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
         return new ShellCloud(cli, simulation, MockTlsEngine.start(store));
     }

@@ -131,9 +131,9 @@ class AdoptTest {
 
     @BeforeEach
     void createUnlabeledSwarm() throws Exception {
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         writeTopology(FULL_TOPOLOGY);
         runSuccessfully("apply", "-auto-approve", "-var=password=hunter2");
         for (String address : runSuccessfully("state", "list").lines().toList()) {

@@ -20,15 +20,15 @@ class AutolockTest {
     private static final String AUTOLOCK_ON = "autolock = true";
     private static final String KEY_ROTATED = AUTOLOCK_ON + "  rotate { unlock_key = 2 }";
 
-    private final FakePace pace = new FakePace();
+    private final FakePace clock = new FakePace();
     private final Path directory;
     private final SimulatedWorld context;
     private SimulatedSkep skep;
 
     AutolockTest(@TempDir Path directory) {
         this.directory = directory;
-        this.context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        this.skep = new SimulatedSkep(directory, context, pace);
+        this.context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        this.skep = new SimulatedSkep(directory, context, clock);
     }
 
     @Test
@@ -116,7 +116,7 @@ class AutolockTest {
 
     private void reboot(String host) throws InterruptedException {
         context.reboot(host, Duration.ofSeconds(1));
-        pace.pause(Duration.ofSeconds(30));
+        clock.pause(Duration.ofSeconds(30));
     }
 
     private void setUnlockKey(String key) {

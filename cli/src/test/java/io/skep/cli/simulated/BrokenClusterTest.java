@@ -59,7 +59,7 @@ class BrokenClusterTest {
                                 task.putObject("Status")
                                         .put("State", "failed")
                                         .put("Err", "exit 3")
-                                        .put("Timestamp", fleet.pace.now().toString());
+                                        .put("Timestamp", fleet.clock.now().toString());
                             });
             fleet.runSuccessfully("ps");
         }

@@ -35,9 +35,9 @@ class BundleTest {
     @BeforeEach
     void createTopologyAndEngineArchive() throws Exception {
         context.close();
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         createEngineArchive();
     }

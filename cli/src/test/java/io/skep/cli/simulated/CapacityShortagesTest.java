@@ -71,9 +71,9 @@ class CapacityShortagesTest {
     void reports_hosts_with_the_same_shortage_once_with_a_count(@TempDir Path directory) throws IOException {
         Drivers.register(new NoCapacityDriver());
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        FakePace pace = new FakePace();
-        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
-            Left result = new SimulatedSkep(directory, simulation, pace).type("apply", "-auto-approve");
+        FakePace clock = new FakePace();
+        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
+            Left result = new SimulatedSkep(directory, simulation, clock).type("apply", "-auto-approve");
 
             assertThat(result.exit()).isEqualTo(6);
             assertThat(result.out()).contains("  No m.large is available in north-1a (Exhausted)\n");

@@ -29,9 +29,9 @@ class DistinctHostsTest {
     @Test
     void rejects_duplicate_host_names_before_creating_either_host(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        FakePace pace = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
-            Left result = new SimulatedSkep(directory, context, pace).type("apply", "-auto-approve");
+        FakePace clock = new FakePace();
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
+            Left result = new SimulatedSkep(directory, context, clock).type("apply", "-auto-approve");
 
             assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
             assertThat(result.err().replaceAll("\\s+", " "))

@@ -24,9 +24,9 @@ class DoctorTest {
 
     @BeforeEach
     void writeTopologyWithTwoHosts() throws IOException {
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "a" {

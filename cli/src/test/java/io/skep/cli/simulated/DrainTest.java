@@ -74,9 +74,9 @@ class DrainTest {
     @BeforeEach
     void createSwarm() throws IOException {
         context.close();
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new ReplicaMonitor());
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ReplicaMonitor());
+        skep = new SimulatedSkep(directory, context, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         monitoring = true;

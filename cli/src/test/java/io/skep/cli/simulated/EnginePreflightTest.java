@@ -35,8 +35,8 @@ class EnginePreflightTest {
 
     @BeforeEach
     void createManagerAndTwoWorkers() throws IOException {
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
             @Override
             public void before(String target, String action) {
                 restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
@@ -45,7 +45,7 @@ class EnginePreflightTest {
             @Override
             public void after(String target, String action) {}
         });
-        skep = new SimulatedSkep(directory, context, pace);
+        skep = new SimulatedSkep(directory, context, clock);
         writeTopology("27.5", "");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         restarts.set(0);

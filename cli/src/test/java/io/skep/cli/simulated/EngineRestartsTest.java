@@ -61,9 +61,9 @@ class EngineRestartsTest {
             @Override
             public void after(String target, String action) {}
         };
-        FakePace pace = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, restartCounter)) {
-            SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, restartCounter)) {
+            SimulatedSkep skep = new SimulatedSkep(directory, context, clock);
             writeTopology(TOPOLOGY);
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
             restartCount.set(0);

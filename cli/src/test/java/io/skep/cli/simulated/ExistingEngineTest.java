@@ -92,8 +92,8 @@ class ExistingEngineTest {
     }
 
     private SimulatedSkep createHostWithExistingConfig(String engine) throws IOException {
-        FakePace pace = new FakePace();
-        SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new Fate() {
+        FakePace clock = new FakePace();
+        SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
             @Override
             public void before(String target, String action) {
                 restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
@@ -102,7 +102,7 @@ class ExistingEngineTest {
             @Override
             public void after(String target, String action) {}
         });
-        SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
+        SimulatedSkep skep = new SimulatedSkep(directory, context, clock);
         writeTopology(engine);
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         context.write("a", "/etc/docker/daemon.json", EXISTING_DAEMON_JSON);

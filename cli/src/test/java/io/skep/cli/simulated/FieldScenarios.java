@@ -50,7 +50,7 @@ public abstract class FieldScenarios {
     protected abstract Path directory();
 
     /** Returns the clock that skep runs with. */
-    protected abstract Pace pace();
+    protected abstract Pace clock();
 
     /** Returns the {@code driver} block for additional hosts. */
     protected abstract String driverBlock();
@@ -159,7 +159,7 @@ public abstract class FieldScenarios {
     }
 
     private SimulatedSkep skep() {
-        return new SimulatedSkep(directory(), pace());
+        return new SimulatedSkep(directory(), clock());
     }
 
     /** Generates a self-signed CA as {@code NAME.pem} and {@code NAME.key}. */

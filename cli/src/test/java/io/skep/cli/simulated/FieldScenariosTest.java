@@ -34,7 +34,7 @@ class FieldScenariosTest extends FieldScenarios {
     }
 
     @Override
-    protected Pace pace() {
+    protected Pace clock() {
         return new FakePace();
     }
 

@@ -28,15 +28,15 @@ final class Fleet {
         swarm {}
         """;
 
-    final FakePace pace = new FakePace();
+    final FakePace clock = new FakePace();
     final SimulatedWorld context;
     private final SimulatedSkep skep;
     private final Path file;
 
     /** Writes and applies a topology that consists of the hosts and the given blocks. */
     Fleet(Path directory, String blocks) throws IOException {
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         file = Files.writeString(directory.resolve("main.hcl"), HOSTS + blocks);
         runSuccessfully("apply", "-auto-approve");
     }

@@ -42,10 +42,10 @@ class HalfReplacedSecretTest {
     @Test
     void removes_both_the_deposed_and_the_new_secret() throws IOException {
         AtomicInteger countdown = new AtomicInteger();
-        FakePace pace = new FakePace();
+        FakePace clock = new FakePace();
         try (SimulatedWorld context =
-                SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new FailNthRequest(countdown))) {
-            SimulatedSkep skep = new SimulatedSkep(directory, context, pace);
+                SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new FailNthRequest(countdown))) {
+            SimulatedSkep skep = new SimulatedSkep(directory, context, clock);
             boolean failureInjected = true;
             for (int request = 1; failureInjected; request++) {
                 assertThat(applyWith(skep, "secret \"db\" { driver { name = \"one\" } }")

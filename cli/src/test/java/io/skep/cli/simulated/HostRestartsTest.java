@@ -102,9 +102,9 @@ class HostRestartsTest {
     void createSwarmOfSmallHosts() throws IOException {
         Drivers.register(new ResizableDriver(new SimulatedDriver()));
         context.close();
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new RebootRecorder());
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RebootRecorder());
+        skep = new SimulatedSkep(directory, context, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         reboots.clear();

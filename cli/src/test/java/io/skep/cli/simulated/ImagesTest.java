@@ -42,9 +42,9 @@ class ImagesTest {
 
     @BeforeEach
     void createSwarm() throws IOException {
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         Files.writeString(directory.resolve("main.hcl"), FLEET);
         runSuccessfully("apply", "-auto-approve");
         Files.writeString(directory.resolve("main.hcl"), FLEET + SERVICE);

@@ -86,9 +86,9 @@ class LegacySwarmTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         writeTopology(LEGACY);
     }
 
@@ -178,9 +178,9 @@ class LegacySwarmTest {
         for (; killed; killPoint += 7) {
             directory = Files.createDirectory(root.resolve("at-" + killPoint));
             ProcessKiller killer = new ProcessKiller();
-            FakePace pace = new FakePace();
-            context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, killer);
-            skep = new SimulatedSkep(directory, context, pace);
+            FakePace clock = new FakePace();
+            context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, killer);
+            skep = new SimulatedSkep(directory, context, clock);
             writeTopology(LEGACY);
             runSuccessfully("apply", "-auto-approve");
             containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));

@@ -44,12 +44,12 @@ class LocalVolumeWarningsTest {
     @TempDir
     private Path directory;
 
-    private final FakePace pace = new FakePace();
+    private final FakePace clock = new FakePace();
     private SimulatedWorld context;
 
     @BeforeEach
     void createEmptyFleet() {
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
     }
 
     @AfterEach
@@ -135,7 +135,7 @@ class LocalVolumeWarningsTest {
     }
 
     private Left run(String... arguments) {
-        return new SimulatedSkep(directory, context, pace).type(arguments);
+        return new SimulatedSkep(directory, context, clock).type(arguments);
     }
 
     private String runSuccessfully(String... arguments) {

@@ -35,15 +35,15 @@ class LostManagersTest {
     @TempDir
     private Path directory;
 
-    private FakePace pace = new FakePace();
+    private FakePace clock = new FakePace();
     private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createThreeManagers() throws IOException {
-        pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         runExpecting(0, "apply", "-auto-approve");
     }
@@ -136,7 +136,7 @@ class LostManagersTest {
         for (String host : List.of("m-0", "m-1", "m-2")) {
             context.reboot(host, Duration.ofSeconds(1));
         }
-        pace.pause(Duration.ofSeconds(30));
+        clock.pause(Duration.ofSeconds(30));
 
         assertThat(runExpecting(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", "skep swarm unlock");
         assertThat(runExpecting(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");

@@ -129,9 +129,9 @@ class NetworksTest {
 
     @Test
     void maintains_a_config_network_on_each_node_for_the_networks_that_use_it() throws Exception {
-        FakePace pace = new FakePace();
-        SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, clock);
         String topology = """
                 skep { name = "shop" }
                 host "m" {

@@ -30,7 +30,7 @@ public final class OperatorCommands {
         List<Step> steps = switch (operation.verb()) {
             case "drain" -> {
                 DrainOperations drainOperations = DrainOperations.of(context, hosts);
-                if (!drainOperations.refusals().isEmpty()) {
+                if (!drainOperations.refusalReasons().isEmpty()) {
                     yield List.of();
                 }
                 yield DrainOperations.drainSteps(drainOperations.nodesToChange("drain", context), "start-first", false);

@@ -45,9 +45,9 @@ class OrphansTest {
     @BeforeEach
     void create_two_hosts() throws IOException {
         simulation.close();
-        FakePace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }

@@ -65,9 +65,9 @@ class PowerTest {
     @BeforeEach
     void create_empty_simulation() {
         simulation.close();
-        FakePace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new PowerCycleFate());
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new PowerCycleFate());
+        skep = new SimulatedSkep(directory, simulation, clock);
     }
 
     @AfterEach

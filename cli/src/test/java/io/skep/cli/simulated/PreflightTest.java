@@ -37,9 +37,9 @@ class PreflightTest {
 
     @BeforeEach
     void create_a_manager_and_a_bare_host() throws IOException {
-        FakePace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(BARE_HOST, "");
         assertThat(skep.type("apply", "-auto-approve").out())
                 .doesNotContain("Running preflight checks", "Testing ports");

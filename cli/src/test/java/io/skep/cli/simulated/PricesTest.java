@@ -43,9 +43,9 @@ class PricesTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        FakePace pace = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, world, pace);
+        FakePace clock = new FakePace();
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         write("main.hcl", TOPOLOGY);
         write("prices.yaml", PRICES);
     }

@@ -53,9 +53,9 @@ class PsLogsExecTest {
 
     @BeforeEach
     void createSwarm() throws IOException {
-        FakePace pace = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, pace);
+        FakePace clock = new FakePace();
+        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, context, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }

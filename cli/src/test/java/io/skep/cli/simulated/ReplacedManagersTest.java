@@ -83,9 +83,9 @@ class ReplacedManagersTest {
     @BeforeEach
     void create_three_managers() throws IOException {
         simulation.close();
-        FakePace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new ManagerCountingFate());
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ManagerCountingFate());
+        skep = new SimulatedSkep(directory, simulation, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         run(0, "apply", "-auto-approve");
     }

@@ -33,10 +33,10 @@ class SimulatedBackupTest {
 
     @Test
     void backup_and_restore_are_refused() throws IOException {
-        FakePace pace = new FakePace();
-        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND)) {
+        FakePace clock = new FakePace();
+        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
             SimulatedSkep skep =
-                    new SimulatedSkep(directory, simulation, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
+                    new SimulatedSkep(directory, simulation, clock).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
             Files.writeString(directory.resolve("main.hcl"), """
                     skep { name = "shop" }
                     host "alpha" {

@@ -41,9 +41,9 @@ class StatusTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        FakePace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
     }
 

@@ -85,10 +85,10 @@ class SwarmPreflightTest {
         """);
         fleet.runSuccessfully("stop", "-all", "-auto-approve");
 
-        Instant start = fleet.pace.now();
+        Instant start = fleet.clock.now();
         fleet.runSuccessfully("destroy", "-auto-approve");
         assertThat(fleet.context.names()).isEmpty();
-        assertThat(Duration.between(start, fleet.pace.now()))
+        assertThat(Duration.between(start, fleet.clock.now()))
                 .as("simulated time")
                 .isLessThan(Duration.ofSeconds(30));
     }
@@ -106,9 +106,9 @@ class SwarmPreflightTest {
         Fleet fleet = new Fleet(directory, "");
         fleet.runSuccessfully("stop", "w-1", "-auto-approve");
         fleet.edit("count = 2", "count = 1");
-        Instant start = fleet.pace.now();
+        Instant start = fleet.clock.now();
         fleet.runSuccessfully("apply", "-auto-approve");
-        assertThat(Duration.between(start, fleet.pace.now()))
+        assertThat(Duration.between(start, fleet.clock.now()))
                 .as("simulated time")
                 .isLessThan(Duration.ofSeconds(30));
     }

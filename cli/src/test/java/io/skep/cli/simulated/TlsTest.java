@@ -39,14 +39,14 @@ class TlsTest {
     @TempDir
     private Path directory;
 
-    private final FakePace pace = new FakePace();
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), pace, Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), pace);
+    private final FakePace clock = new FakePace();
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), clock, Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), clock);
 
     @BeforeEach
     void setUp() throws Exception {
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, simulation, pace);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(TOPOLOGY);
         assertSuccess(skep.type("apply", "-auto-approve"));
     }
@@ -85,7 +85,7 @@ class TlsTest {
                 .hasSize(3);
         assertNoChanges();
 
-        pace.pause(Duration.ofHours(25));
+        clock.pause(Duration.ofHours(25));
         assertThat(skep.type("plan").out()).contains("the overlap with the previous CA has ended");
         assertSuccess(skep.type("apply", "-auto-approve"));
         assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
@@ -97,7 +97,7 @@ class TlsTest {
 
     @Test
     void warns_about_and_renews_expiring_certificates_and_rotates_on_request() throws Exception {
-        pace.pause(Duration.ofDays(340));
+        clock.pause(Duration.ofDays(340));
         Left status = skep.type("status");
         assertThat(status.out())
                 .contains("CERTIFICATE EXPIRES")

@@ -13,7 +13,7 @@ import io.skep.swarm.node.SwarmPreflight;
 import java.util.List;
 
 /** Runs the preflight checks of {@code skep apply} and discards their output. */
-public record TrialPreflight(boolean checkHosts, Pace pace) implements Preflight, HostPreflight.Reporter {
+public record TrialPreflight(boolean checkHosts, Pace clock) implements Preflight, HostPreflight.Reporter {
     @Override
     public void check(Plan plan, PreflightContext context) throws InterruptedException {
         List<Diagnostic> errors = SwarmPreflight.check(plan, context).stream()
@@ -23,7 +23,7 @@ public record TrialPreflight(boolean checkHosts, Pace pace) implements Preflight
             throw new PreflightFailure(errors.toString());
         }
         if (checkHosts) {
-            new HostPreflight(pace::now, _ -> {}, this).check(plan, context);
+            new HostPreflight(clock::now, _ -> {}, this).check(plan, context);
         }
     }
 

@@ -31,9 +31,9 @@ class TwentyWorkersTest {
     void apply() throws IOException {
         simulation.close();
         Files.copy(EXAMPLE, directory.resolve("main.hcl"));
-        Pace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
-        skep = new SimulatedSkep(directory, simulation, pace);
+        Pace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, simulation, clock);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
 

@@ -68,9 +68,9 @@ class UpgradesTest {
     @BeforeEach
     void create_a_swarm_with_older_engines() throws IOException {
         simulation.close();
-        FakePace pace = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, new RestartRecordingFate());
-        skep = new SimulatedSkep(directory, simulation, pace);
+        FakePace clock = new FakePace();
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RestartRecordingFate());
+        skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         watching = true;

@@ -79,7 +79,7 @@ public final class SimulationHarness implements AutoCloseable {
     /** Caches parsed topologies, because the simulations use the same ones repeatedly. */
     private static final Map<TopologyShape, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
 
-    private final FakePace pace = new FakePace();
+    private final FakePace clock = new FakePace();
     private final MemoryStore store = new MemoryStore(STORED_JSON);
     private final Path dataDirectory;
     private final SimulatedWorld world;
@@ -107,7 +107,7 @@ public final class SimulationHarness implements AutoCloseable {
     public SimulationHarness(String name) {
         this.dataDirectory =
                 TEMP_DIRECTORY.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
-        this.world = SimulatedWorld.inMemory(dataDirectory, pace, new RequestInterceptor());
+        this.world = SimulatedWorld.inMemory(dataDirectory, clock, new RequestInterceptor());
         this.keeper = new UnlockKeyOperator(world);
         this.disruptions = new DisruptionMonitor(world);
         this.foreignNetworks = new ForeignNetworks(world);
@@ -278,14 +278,14 @@ public final class SimulationHarness implements AutoCloseable {
     private RunResult runProcess(Operation operation, Optional<TopologyShape> shape, PlanSource planSource)
             throws InterruptedException {
         life = operation.kill() != 0 ? ProcessLifetime.killedAt(operation.kill()) : ProcessLifetime.unlimited();
-        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, pace);
+        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, clock);
         store.attach(life);
         stop = new StopSignal();
         faultFree &= operation.kill() == 0 && operation.faults().isEmpty();
         disruptions.startProcess(shape);
         running = true;
         Optional<State> priorState = store.load();
-        Instant start = pace.now();
+        Instant start = clock.now();
         Optional<Plan> plan = Optional.empty();
         List<String> planDiagnostics = List.of();
         Optional<ApplyResult> applyResult = Optional.empty();
@@ -328,7 +328,7 @@ public final class SimulationHarness implements AutoCloseable {
                 applyResult,
                 failure,
                 stepIds,
-                Duration.between(start, pace.now()),
+                Duration.between(start, clock.now()),
                 false);
     }
 
@@ -352,7 +352,7 @@ public final class SimulationHarness implements AutoCloseable {
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(shape.toHcl() + problems.list());
         }
-        return COMPONENTS.complete(topology.orElseThrow());
+        return COMPONENTS.withDerivedConfiguration(topology.orElseThrow());
     }
 
     /**
@@ -361,7 +361,7 @@ public final class SimulationHarness implements AutoCloseable {
      */
     private Preflight preflight(Operation operation) {
         return operation.verb().equals("apply") || operation.verb().equals("destroy")
-                ? new TrialPreflight(faultFree, pace)
+                ? new TrialPreflight(faultFree, clock)
                 : Preflight.NONE;
     }
 
@@ -389,7 +389,7 @@ public final class SimulationHarness implements AutoCloseable {
                 keeper::environmentVariable,
                 (_, _) -> Optional.empty(),
                 this::onEvent,
-                pace,
+                clock,
                 () -> LINEAGE,
                 1,
                 Duration.ZERO);

@@ -71,9 +71,9 @@ class SharedKeysTest {
             @Override
             public void after(String host, String act) {}
         };
-        FakePace pace = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(ann.file(""), pace, observer)) {
-            assertThat(new SimulatedSkep(ann.directory(), context, pace)
+        FakePace clock = new FakePace();
+        try (SimulatedWorld context = SimulatedWorld.inMemory(ann.file(""), clock, observer)) {
+            assertThat(new SimulatedSkep(ann.directory(), context, clock)
                             .type("apply", "-auto-approve")
                             .exit())
                     .isZero();

@@ -18,8 +18,8 @@ class AuditViewTest {
     private static final HostResult ALPHA = new HostResult(
             "alpha",
             Optional.of(new HostAudit(List.of(
-                    new HostAudit.Entry(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS),
-                    new HostAudit.Entry(new CisControl("7.5", "Locked", "", _ -> FAIL), FAIL)))),
+                    new HostAudit.EvaluatedControl(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS),
+                    new HostAudit.EvaluatedControl(new CisControl("7.5", "Locked", "", _ -> FAIL), FAIL)))),
             "");
     private static final HostResult UNREACHABLE = new HostResult("beta", Optional.empty(), "connection refused");
 
@@ -47,8 +47,8 @@ class AuditViewTest {
 
     @Test
     void passes_only_if_every_host_is_reachable_and_has_no_failures() {
-        HostAudit passing =
-                new HostAudit(List.of(new HostAudit.Entry(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
+        HostAudit passing = new HostAudit(
+                List.of(new HostAudit.EvaluatedControl(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
         HostResult gamma = new HostResult("gamma", Optional.of(passing), "");
 
         assertThat(new AuditView(List.of(gamma), false).passes()).isTrue();

@@ -32,8 +32,8 @@ class DoctorViewTest {
             new TreeMap<>(Map.of("a", INSPECTION, "b", INSPECTION)),
             List.of(GOSSIP),
             List.of(
-                    new PortProbeResult("a", "b", GOSSIP, PortProbeResult.State.BLOCKED),
-                    new PortProbeResult("b", "a", GOSSIP, PortProbeResult.State.OPEN)),
+                    new PortProbeResult("a", "b", GOSSIP, PortProbeResult.PortState.BLOCKED),
+                    new PortProbeResult("b", "a", GOSSIP, PortProbeResult.PortState.OPEN)),
             List.of(new Finding(true, "port", "b", "7946/udp is not reached from a", "Open it")),
             List.of());
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which messages are printed once for several hosts. */
 class HostMessagesTest {
     private static final HostMessages HOSTS = HostMessages.forResources(IntStream.range(0, 20)
-            .mapToObj(index -> Address.counted("host", "w", index))
+            .mapToObj(index -> Address.ofIndex("host", "w", index))
             .toList());
 
     private static List<String> printed(String... messages) {

@@ -148,12 +148,12 @@ public abstract class DriverContract extends HostContract {
      */
     private boolean runUntilKilled(int mutations, String operation) throws Exception {
         try {
-            Driver dying = dyingAfter(mutations);
+            Driver dyingDriver = dyingAfter(mutations);
             if (operation.equals("create")) {
-                dying.create(site(), tag());
+                dyingDriver.create(site(), tag());
                 driver().destroy(site(), tag());
             } else {
-                dying.destroy(site(), tag());
+                dyingDriver.destroy(site(), tag());
             }
             return false;
         } catch (Killed e) {

@@ -8,7 +8,6 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.machine.Plugin.Power;
 import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
@@ -77,8 +76,9 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         if (tagExists(DropletTags.of(tag))) {
             return Optional.of("its tag and firewall");
         }
-        String sharedTag = DropletTags.of(tag.owner());
-        boolean orphaned = tagExists(sharedTag) && droplets.findByTag(sharedTag).isEmpty();
+        String sharedTagName = DropletTags.of(tag.owner());
+        boolean orphaned =
+                tagExists(sharedTagName) && droplets.findByTag(sharedTagName).isEmpty();
         return orphaned ? Optional.of("the tag and firewall of its topology") : Optional.empty();
     }
 
@@ -136,24 +136,24 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        String ownTag = DropletTags.of(tag);
-        for (Droplet droplet : droplets.findByTag(ownTag)) {
+        String hostTagName = DropletTags.of(tag);
+        for (Droplet droplet : droplets.findByTag(hostTagName)) {
             droplets.delete(tag, droplet);
         }
         // The API paginates by page number, so a thread that reads a list while another deletes from it can miss
         // entries.
         synchronized (this) {
-            firewalls.remove(ownTag);
+            firewalls.remove(hostTagName);
             for (String name : listTags()) {
                 if (name.startsWith(DropletTags.hostKeyTagPrefix(tag))) {
                     client.delete("/tags/" + name);
                 }
             }
-            client.delete("/tags/" + ownTag);
+            client.delete("/tags/" + hostTagName);
             if (hasNoHosts(tag.owner())) {
-                String sharedTag = DropletTags.of(tag.owner());
-                firewalls.remove(sharedTag);
-                client.delete("/tags/" + sharedTag);
+                String sharedTagName = DropletTags.of(tag.owner());
+                firewalls.remove(sharedTagName);
+                client.delete("/tags/" + sharedTagName);
                 loginKey(site).remove();
             }
         }

@@ -24,7 +24,8 @@ record DropletFirewalls(DigitalOceanClient client) {
         String tag = DropletTags.of(owner);
         Map<String, Object> members = Map.of("tags", List.of(tag));
         Map<String, Object> anywhere = Map.of("addresses", ALL_ADDRESSES);
-        createIfMissing(Map.of(
+        createIfMissing(
+                Map.of(
                         "name", firewallName(owner.topology()),
                         "tags", List.of(tag),
                         "inbound_rules",
@@ -44,7 +45,8 @@ record DropletFirewalls(DigitalOceanClient client) {
     void ensureForHost(HostTag host, List<InboundRule> inboundRules) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(host);
         List<Map<String, Object>> rules = inboundRules.stream()
-                .map(inbound -> rule(inbound.protocol(), inbound.ports(), "sources", Map.of("addresses", inbound.sources())))
+                .map(inbound ->
+                        rule(inbound.protocol(), inbound.ports(), "sources", Map.of("addresses", inbound.sources())))
                 .toList();
         Map<String, Object> desired = Map.of(
                 "name",
@@ -72,7 +74,7 @@ record DropletFirewalls(DigitalOceanClient client) {
                 .filter(firewall -> firewall.path("name").asString("").startsWith(NAME_PREFIX))
                 .filter(firewall -> firewall.path("tags")
                         .valueStream()
-                        .anyMatch(each -> each.asString("").equals(tag)))
+                        .anyMatch(firewallTag -> firewallTag.asString("").equals(tag)))
                 .findFirst();
     }
 

@@ -50,8 +50,8 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
     }
 
     /** Returns the Droplets with a tag, without checking for name conflicts. */
-    List<Droplet> findByTag(String tag) throws RemoteException, InterruptedException {
-        return client.list("/droplets?tag_name=" + tag, "droplets").stream()
+    List<Droplet> findByTag(String tagName) throws RemoteException, InterruptedException {
+        return client.list("/droplets?tag_name=" + tagName, "droplets").stream()
                 .map(Droplet::new)
                 .toList();
     }

@@ -25,18 +25,18 @@ record KnownHostsLookup(SshHostConfig host) {
      */
     Optional<Path> findFile() {
         Map<Path, List<Line>> files = read(host.hostName(), host.port());
-        List<String> listed = keys(files, line -> line.marker() != Marker.REVOKED);
-        return firstFileMatching(files, line -> line.marker() == Marker.REVOKED && listed.contains(line.key()))
-                .or(() -> firstFileMatching(files, line -> line.marker() != Marker.REVOKED));
+        List<String> listed = keys(files, line -> line.parseMarker() != Marker.REVOKED);
+        return firstFileMatching(files, line -> line.parseMarker() == Marker.REVOKED && listed.contains(line.key()))
+                .or(() -> firstFileMatching(files, line -> line.parseMarker() != Marker.REVOKED));
     }
 
     /** Returns the key listed under the host's {@code HostKeyAlias}, in the format of the {@code host_key} setting. */
     String keyForAlias(String alias) {
         Map<Path, List<Line>> files = read(alias, DEFAULT_PORT);
-        List<String> revoked = keys(files, line -> line.marker() == Marker.REVOKED);
+        List<String> revoked = keys(files, line -> line.parseMarker() == Marker.REVOKED);
         return files.values().stream()
                 .flatMap(List::stream)
-                .filter(line -> line.marker() == Marker.HOST && !revoked.contains(line.key()))
+                .filter(line -> line.parseMarker() == Marker.HOST && !revoked.contains(line.key()))
                 .map(line -> line.type() + " " + line.key())
                 .findFirst()
                 .orElseThrow(() -> new UserError(host.location("hostkeyalias").orElse(alias)

@@ -31,14 +31,14 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
      * list its hosts, and for each configured resource that exists but is not in the state.
      */
     public List<Diagnostic> check(Plan plan) throws InterruptedException {
-        State empty =
+        State emptyState =
                 OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
         Set<String> drivers = topology.resources().values().stream()
                 .flatMap(resource -> resource.address().kind().equals("host")
                         ? Values.textOf(resource.spec(), "driver").stream()
                         : Stream.empty())
                 .collect(Collectors.toSet());
-        TaggedHosts tagged = TaggedHosts.of(HostAccess.of(context, empty).readContext(), drivers::contains);
+        TaggedHosts tagged = TaggedHosts.of(HostAccess.of(context, emptyState).readContext(), drivers::contains);
         if (!tagged.hosts().isEmpty()) {
             throw new UserError(refusalMessage(tagged.hosts()));
         }
@@ -48,7 +48,7 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
                         "Cannot check for hosts of a lost state",
                         "The driver " + driver + " did not list its hosts: " + reason)));
         new Refresher(context)
-                .refresh(empty, topology.resources(), topology.name())
+                .refresh(emptyState, topology.resources(), topology.name())
                 .observed()
                 .forEach((address, observed) -> {
                     if (observed instanceof Observed.Foreign(String reason)) {
@@ -61,9 +61,9 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
         return warnings;
     }
 
-    private String refusalMessage(List<TaggedHosts.Host> hosts) {
+    private String refusalMessage(List<TaggedHosts.TaggedHost> hosts) {
         SortedSet<String> lineages =
-                hosts.stream().map(TaggedHosts.Host::lineage).collect(Collectors.toCollection(TreeSet::new));
+                hosts.stream().map(TaggedHosts.TaggedHost::lineage).collect(Collectors.toCollection(TreeSet::new));
         String lineage = lineages.size() == 1 ? lineages.first() : "LINEAGE";
         return "The state is empty, but these hosts belong to a topology named \"" + topology.name() + "\":"
                 + hosts.stream()

@@ -142,7 +142,8 @@ public final class HostPaths {
         Entries result = outputs;
         for (String name : LocalPaths.PATH_ATTRIBUTES) {
             if (outputs.get(name) instanceof Text(String path)) {
-                Value updated = before.get(name) instanceof Text(String written) && isResolved(path, written)
+                Value updated = before.get(name) instanceof Text(String configuredPath)
+                                && matchesConfiguredPath(path, configuredPath)
                         ? after.get(name)
                         : inherited.getOrDefault(outputs.get(name), Values.text(migrateDefault(name, path, before)));
                 inherited.put(outputs.get(name), updated);
@@ -162,9 +163,9 @@ public final class HostPaths {
      * Returns whether a stored path is the configured path, either as written or as an earlier release resolved it on
      * some machine.
      */
-    private static boolean isResolved(String stored, String written) {
-        String tail = Path.of(written).normalize().toString().replaceFirst("^(~/)?(\\.\\./)*", "");
-        return stored.equals(written) || Path.of(stored).endsWith(tail);
+    private static boolean matchesConfiguredPath(String stored, String configuredPath) {
+        String tail = Path.of(configuredPath).normalize().toString().replaceFirst("^(~/)?(\\.\\./)*", "");
+        return stored.equals(configuredPath) || Path.of(stored).endsWith(tail);
     }
 
     /** Converts a default path to portable form. Earlier releases stored the defaults as absolute paths too. */

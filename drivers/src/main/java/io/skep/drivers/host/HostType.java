@@ -50,7 +50,7 @@ public final class HostType implements ResourceType {
      * The drivers whose path settings are converted to portable form, because they are known to resolve paths with
      * {@link Site#path}. Other drivers get their paths as written.
      */
-    private static final Set<String> PORTABLE_SETTINGS = Set.of("generic", "aws");
+    private static final Set<String> DRIVERS_WITH_PORTABLE_PATHS = Set.of("generic", "aws");
 
     /**
      * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
@@ -98,7 +98,7 @@ public final class HostType implements ResourceType {
     private static Entries completeSettings(EvaluatedBlock block, String driver, Entries configured) {
         try {
             Entries settings = Drivers.named(driver).completed(configured, block.files());
-            return PORTABLE_SETTINGS.contains(driver)
+            return DRIVERS_WITH_PORTABLE_PATHS.contains(driver)
                     ? HostPaths.mapSettings(
                             settings, new LocalPaths(block.files().path("."))::toPortable)
                     : settings;
@@ -150,19 +150,19 @@ public final class HostType implements ResourceType {
             Driver driver = Drivers.named(spec.driver());
             Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             Optional<Found> host = driver.find(site, tag);
-            Optional<String> missing =
+            Optional<String> missingJumpHost =
                     host.flatMap(Found::endpoint).flatMap(endpoint -> findMissingJumpHost(context, endpoint));
-            if (missing.isPresent()) {
+            if (missingJumpHost.isPresent()) {
                 return target.stored().isPresent()
-                        ? new Observed.Unreachable("Host " + spec.name() + " is reached through " + missing.get()
-                                + ", which does not exist")
+                        ? new Observed.Unreachable("Host " + spec.name() + " is reached through "
+                                + missingJumpHost.get() + ", which does not exist")
                         : new Observed.Absent();
             }
             return host.isPresent()
-                    ? present(site, spec, host.get(), target.stored().isPresent(), target.outputs())
+                    ? observePresent(site, spec, host.get(), target.stored().isPresent(), target.outputs())
                     : new Observed.Absent(driver.remains(site, tag).orElse(""));
-        } catch (ForeignHost foreign) {
-            return toObserved(foreign);
+        } catch (ForeignHost e) {
+            return toObserved(e);
         } catch (DriverUnavailableException e) {
             return target.stored().isPresent() ? unreachable(spec, e) : new Observed.Absent();
         } catch (RemoteException e) {
@@ -175,7 +175,7 @@ public final class HostType implements ResourceType {
         return endpoint.via().flatMap(jump -> switch (jump) {
             case Jump.OfTopology(String host) ->
                 context.observed(Address.parse(host)) instanceof Observed.Absent ? Optional.of(host) : Optional.empty();
-            case Jump.Machine(String _, Endpoint before) -> findMissingJumpHost(context, before);
+            case Jump.Machine(String _, Endpoint jumpEndpoint) -> findMissingJumpHost(context, jumpEndpoint);
         });
     }
 
@@ -188,10 +188,10 @@ public final class HostType implements ResourceType {
             Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             return Optional.of(Drivers.named(spec.driver())
                     .adopt(site, tag, id)
-                    .map(host -> present(site, spec, host, true, Entries.NONE))
+                    .map(host -> observePresent(site, spec, host, true, Entries.NONE))
                     .orElseGet(Observed.Absent::new));
-        } catch (ForeignHost foreign) {
-            return Optional.of(toObserved(foreign));
+        } catch (ForeignHost e) {
+            return Optional.of(toObserved(e));
         } catch (RemoteException e) {
             return Optional.of(unreachable(spec, e));
         }
@@ -210,8 +210,9 @@ public final class HostType implements ResourceType {
     @Override
     public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
         TaggedHosts tagged = TaggedHosts.of(context);
-        List<OwnedResource> owned =
-                tagged.hosts().stream().map(TaggedHosts.Host::toOwnedResource).toList();
+        List<OwnedResource> owned = tagged.hosts().stream()
+                .map(TaggedHosts.TaggedHost::toOwnedResource)
+                .toList();
         if (!tagged.failures().isEmpty()) {
             throw new PartialListException(
                     owned, String.join("; ", tagged.failures().values()));
@@ -228,7 +229,8 @@ public final class HostType implements ResourceType {
      * Builds the observed state of an existing host. A host that is not in the state is reported as not ready, so that
      * the create step runs again and adds it.
      */
-    private static Observed present(Site site, HostSpec spec, Found host, boolean inState, Entries storedOutputs) {
+    private static Observed observePresent(
+            Site site, HostSpec spec, Found host, boolean inState, Entries storedOutputs) {
         HostSpec observed =
                 new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
         // An SSH key that is missing from this machine is not drift of the host. MissingKeyCheck rejects such a plan
@@ -316,7 +318,7 @@ public final class HostType implements ResourceType {
     }
 
     /** Drops the message's final period, because the reason is embedded in other sentences. */
-    private static Observed toObserved(ForeignHost foreign) {
-        return new Observed.Foreign(foreign.why().replaceFirst("\\.$", ""));
+    private static Observed toObserved(ForeignHost e) {
+        return new Observed.Foreign(e.why().replaceFirst("\\.$", ""));
     }
 }

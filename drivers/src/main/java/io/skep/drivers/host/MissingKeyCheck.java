@@ -54,16 +54,17 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
     private void checkHost(ResourceState host, Change change, boolean needsCleanup) {
         Optional<Path> missingGeneratedKey = paths.missingGeneratedKey(host.outputs());
         if (change instanceof Change.Delete && needsCleanup) {
-            Optional<String> problem = missingGeneratedKey.map(GeneratedKeys::missingKeyMessage)
-                    .or(() -> missingOwnKey(host.outputs()).map(key -> "SSH key " + key + " does not exist"));
+            Optional<String> problem = missingGeneratedKey
+                    .map(GeneratedKeys::missingKeyMessage)
+                    .or(() -> missingUserKey(host.outputs()).map(key -> "SSH key " + key + " does not exist"));
             if (problem.isPresent()) {
                 throw new UserError("Cannot log in to " + host.address() + ": " + problem.get()
                         + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.");
             }
         } else if (missingGeneratedKey.isPresent() && willRemain(host, change)) {
-            throw new UserError(
-                    "Cannot log in to " + host.address() + ": " + GeneratedKeys.missingKeyMessage(missingGeneratedKey.get())
-                            + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
+            throw new UserError("Cannot log in to " + host.address() + ": "
+                    + GeneratedKeys.missingKeyMessage(missingGeneratedKey.get())
+                    + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
         }
     }
 
@@ -79,7 +80,7 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
         };
     }
 
-    private Optional<Path> missingOwnKey(Entries outputs) {
+    private Optional<Path> missingUserKey(Entries outputs) {
         boolean hasOtherCredentials = hasAgent
                 || Stream.of("agent", "password", LocalPaths.EXTRA_KEYS)
                         .anyMatch(name -> !(outputs.get(name) instanceof Value.Nothing));

@@ -22,9 +22,9 @@ import java.util.TreeSet;
 public record OrphanStateStore(State state) implements StateStore {
 
     /** Creates a store whose state has the given lineage and contains the given hosts. */
-    public static OrphanStateStore of(String topology, String lineage, List<TaggedHosts.Host> hosts) {
+    public static OrphanStateStore of(String topology, String lineage, List<TaggedHosts.TaggedHost> hosts) {
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
-        for (TaggedHosts.Host host : hosts) {
+        for (TaggedHosts.TaggedHost host : hosts) {
             OwnedResource owned = host.toOwnedResource();
             state = state.with(new ResourceState(
                     owned.address(), owned.spec(), owned.outputs(), new TreeSet<>(), ResourceStatus.SETTLED, 0));

@@ -26,10 +26,11 @@ import java.util.function.Predicate;
  * @param failures by driver name, the reason why a driver could not be queried, or could be queried only in part
  * @param unavailableDrivers the drivers that are unavailable on this machine, such as clouds without credentials
  */
-public record TaggedHosts(List<Host> hosts, SortedMap<String, String> failures, SortedSet<String> unavailableDrivers) {
+public record TaggedHosts(
+        List<TaggedHost> hosts, SortedMap<String, String> failures, SortedSet<String> unavailableDrivers) {
 
     /** A host and the driver that created it. */
-    public record Host(String driver, Tagged tagged, Entries outputs) {
+    public record TaggedHost(String driver, Tagged tagged, Entries outputs) {
 
         /** Returns the lineage of the state that the host belongs to. */
         public String lineage() {
@@ -55,7 +56,7 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> failures, 
 
     /** Queries only the drivers whose names match. */
     public static TaggedHosts of(ReadContext context, Predicate<String> driverFilter) throws InterruptedException {
-        List<Host> hosts = new ArrayList<>();
+        List<TaggedHost> hosts = new ArrayList<>();
         TreeMap<String, String> failures = new TreeMap<>();
         TreeSet<String> unavailableDrivers = new TreeSet<>();
         for (Driver driver : Drivers.all()) {
@@ -67,7 +68,7 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> failures, 
                     context.ownership(), context.directory(), context.dataDirectory(), Entries.NONE, errors::add);
             try {
                 for (Tagged tagged : driver.ours(site)) {
-                    hosts.add(new Host(
+                    hosts.add(new TaggedHost(
                             driver.name(),
                             tagged,
                             HostType.outputsOf(site, tagged.tag().name(), tagged.host())));

@@ -109,8 +109,8 @@ final class LabCommands {
         spec.capabilities.forEach(name -> args.addAll(List.of("--cap-add", name)));
         args.addAll(
                 switch (spec.settings.kernel()) {
-                    case SHARED -> storageFlags(spec.settings);
-                    case OWN -> diskFlags(spec.settings);
+                    case SHARED -> sharedKernelStorageFlags(spec.settings);
+                    case OWN -> ownKernelStorageFlags(spec.settings);
                 });
         args.addAll(resourceFlags(spec.settings));
         if (spec.publishSsh) {
@@ -150,7 +150,7 @@ final class LabCommands {
      * container's overlay file system, so the data directories are volumes or a tmpfs. /opt is a volume too, because
      * users often move the data there.
      */
-    private static List<String> storageFlags(LabSettings settings) {
+    private static List<String> sharedKernelStorageFlags(LabSettings settings) {
         List<String> args = new ArrayList<>();
         settings.disk()
                 .ifPresentOrElse(
@@ -164,7 +164,7 @@ final class LabCommands {
      * Returns the storage flags of a host with its own kernel, whose disks are files in a volume. Also mounts this
      * machine's resolv.conf, because the host can reach only those name servers.
      */
-    private static List<String> diskFlags(LabSettings settings) {
+    private static List<String> ownKernelStorageFlags(LabSettings settings) {
         List<String> args = new ArrayList<>(List.of(
                 "--volume",
                 "/var/lib/skep-disks",

@@ -33,8 +33,8 @@ public final class LabDriver implements Driver, PowerControl {
     private final SshReadiness sshReadiness;
     private final LocalMachine machine;
     private final HostImage images;
-    private final Capabilities capabilities;
-    private final Map<TopologyKey, SharedLabResources> shared = new ConcurrentHashMap<>();
+    private final CapabilityDetector capabilities;
+    private final Map<TopologyKey, SharedLabResources> sharedResourcesByTopology = new ConcurrentHashMap<>();
     private volatile Optional<DockerEndpoint> cachedEngine = Optional.empty();
 
     /** Creates a driver for the engine that this machine's docker CLI uses. */
@@ -51,7 +51,7 @@ public final class LabDriver implements Driver, PowerControl {
         this.sshReadiness = sshReadiness;
         this.machine = machine;
         this.images = new HostImage(docker, machine);
-        this.capabilities = new Capabilities(docker);
+        this.capabilities = new CapabilityDetector(docker);
     }
 
     @Override
@@ -118,23 +118,23 @@ public final class LabDriver implements Driver, PowerControl {
         if (!machine.isRoot()) {
             return List.of();
         }
-        LabSettings lab = LabSettings.of(settings);
+        LabSettings labSettings = LabSettings.of(settings);
         List<LocalSetup> needed = new ArrayList<>();
         boolean hasImage = false;
         try {
             listContainers(engine());
-            hasImage = images.hasBaseImage(lab);
-        } catch (DriverUnavailableException missing) {
+            hasImage = images.hasBaseImage(labSettings);
+        } catch (DriverUnavailableException e) {
             needed.add(
                     machine.hasProgram("docker") && machine.hasProgram("dockerd")
                             ? LabSetup.START_ENGINE
                             : LabSetup.INSTALL_ENGINE);
-        } catch (RemoteException unreachable) {
+        } catch (RemoteException e) {
             // The engine is installed but failing, so no setup step would help. create() reports the failure for each
             // host.
             return List.of();
         }
-        if (!hasImage && images.isBuilderMissing(lab)) {
+        if (!hasImage && images.isBuilderMissing(labSettings)) {
             needed.add(LabSetup.INSTALL_IMAGE_BUILDER);
         }
         return needed;
@@ -251,8 +251,8 @@ public final class LabDriver implements Driver, PowerControl {
     private LabContainers listContainers(DockerEndpoint engine) throws RemoteException, InterruptedException {
         try {
             return LabContainers.list(docker);
-        } catch (DriverUnavailableException missing) {
-            throw missing;
+        } catch (DriverUnavailableException e) {
+            throw e;
         } catch (RemoteException e) {
             if (engine.isStopped()) {
                 throw new DriverUnavailableException(
@@ -265,7 +265,8 @@ public final class LabDriver implements Driver, PowerControl {
 
     private SharedLabResources sharedResources(Site site) {
         TopologyKey topologyKey = new TopologyKey(site.owner(), site.ownFolder());
-        return shared.computeIfAbsent(topologyKey, key -> new SharedLabResources(docker, site.owner(), loginKey(site)));
+        return sharedResourcesByTopology.computeIfAbsent(
+                topologyKey, key -> new SharedLabResources(docker, site.owner(), loginKey(site)));
     }
 
     private static LoginKey loginKey(Site site) {

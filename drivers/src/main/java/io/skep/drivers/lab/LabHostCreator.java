@@ -15,7 +15,7 @@ record LabHostCreator(
         DockerCli docker,
         DockerEndpoint engine,
         HostImage images,
-        Capabilities capabilities,
+        CapabilityDetector capabilities,
         SharedLabResources sharedResources) {
 
     /** Creates and starts the host's container, and returns its ID. */

@@ -31,7 +31,7 @@ final class SharedLabResources {
     private final LoginKey key;
     // Adding or removing a host takes the read lock. Removing the shared resources takes the write lock.
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    private final Set<String> removing = new HashSet<>();
+    private final Set<String> idsBeingRemoved = new HashSet<>();
     private boolean keyGenerated;
 
     SharedLabResources(DockerCli docker, Ownership owner, LoginKey key) {
@@ -170,15 +170,15 @@ final class SharedLabResources {
     private synchronized boolean beginRemovalUnlessLast(String id) throws RemoteException, InterruptedException {
         boolean othersRemain = listHosts().stream()
                 .map(LabeledObject::id)
-                .anyMatch(other -> !other.equals(id) && !removing.contains(other));
+                .anyMatch(other -> !other.equals(id) && !idsBeingRemoved.contains(other));
         if (othersRemain) {
-            removing.add(id);
+            idsBeingRemoved.add(id);
         }
         return othersRemain;
     }
 
     private synchronized void endRemoval(String id) {
-        removing.remove(id);
+        idsBeingRemoved.remove(id);
     }
 
     private List<LabeledObject> listHosts() throws RemoteException, InterruptedException {

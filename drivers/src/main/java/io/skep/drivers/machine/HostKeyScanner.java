@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 interface HostKeyScanner {
 
     /** Polls with ssh-keyscan for up to ten minutes while the machine boots. */
-    HostKeyScanner REAL = (address, port) -> await(address, port, Duration.ofMinutes(10));
+    HostKeyScanner DEFAULT = (address, port) -> await(address, port, Duration.ofMinutes(10));
 
     /** Returns the public host key, such as {@code ssh-ed25519 AAAA...}. */
     String fetch(String address, int port) throws RemoteException, InterruptedException;

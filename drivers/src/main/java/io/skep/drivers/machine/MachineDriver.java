@@ -31,7 +31,7 @@ public final class MachineDriver implements Driver, PowerControl {
     private final HostKeyScanner hostKeyScanner;
     private final Map<String, String> environment;
     private final MachineDirectories directories;
-    private final Map<String, List<PluginFlag>> flags = new ConcurrentHashMap<>();
+    private final Map<String, List<PluginFlag>> flagsByPlugin = new ConcurrentHashMap<>();
 
     /**
      * Creates a driver that uses the plugins on the PATH and stores their machine data in {@code
@@ -39,8 +39,8 @@ public final class MachineDriver implements Driver, PowerControl {
      */
     public MachineDriver() {
         this(
-                new PluginPrograms(System.getenv().getOrDefault("PATH", "")),
-                HostKeyScanner.REAL,
+                new PluginExecutables(System.getenv().getOrDefault("PATH", "")),
+                HostKeyScanner.DEFAULT,
                 System.getenv(),
                 LocalPaths.home().resolve(".local/share/skep/machine"));
     }
@@ -71,7 +71,7 @@ public final class MachineDriver implements Driver, PowerControl {
         MachineSettings settings = new MachineSettings(configured);
         Optional<String> plugin = settings.plugin().filter(plugins::isInstalled);
         try {
-            return plugin.isEmpty() ? List.of() : settings.validate(flags(plugin.get()));
+            return plugin.isEmpty() ? List.of() : settings.validate(flagsOf(plugin.get()));
         } catch (RemoteException e) {
             return List.of(e.getMessage() + ".");
         } catch (InterruptedException e) {
@@ -80,15 +80,15 @@ public final class MachineDriver implements Driver, PowerControl {
         }
     }
 
-    private List<PluginFlag> flags(String name) throws RemoteException, InterruptedException {
-        List<PluginFlag> cached = flags.get(name);
+    private List<PluginFlag> flagsOf(String name) throws RemoteException, InterruptedException {
+        List<PluginFlag> cached = flagsByPlugin.get(name);
         if (cached != null) {
             return cached;
         }
         try (Plugin plugin = plugins.start(name, line -> {})) {
-            List<PluginFlag> reported = plugin.flags();
-            flags.put(name, reported);
-            return reported;
+            List<PluginFlag> reportedFlags = plugin.flags();
+            flagsByPlugin.put(name, reportedFlags);
+            return reportedFlags;
         }
     }
 
@@ -128,11 +128,11 @@ public final class MachineDriver implements Driver, PowerControl {
         directories.createEmpty(tag);
         MachineSettings settings = new MachineSettings(site.settings());
         String plugin = settings.plugin().orElseThrow();
-        List<String> problems = settings.validate(flags(plugin));
+        List<String> problems = settings.validate(flagsOf(plugin));
         if (!problems.isEmpty()) {
             throw new UserError(String.join(" ", problems));
         }
-        Entries options = settings.resolveOptions(flags(plugin), environment);
+        Entries options = settings.resolveOptions(flagsOf(plugin), environment);
         return machine(site, new PluginMachineCreator(plugins, directories, plugin, options).create(site, tag))
                 .start();
     }

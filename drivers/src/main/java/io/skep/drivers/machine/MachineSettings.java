@@ -33,12 +33,12 @@ record MachineSettings(Entries entries) {
 
     /** The flags that Docker Machine passes to every plugin in addition to the plugin's own. Some plugins read them. */
     private static final List<PluginFlag> COMMON_FLAGS = List.of(
-            commonFlag("engine-install-url", PluginFlag.Kind.STRING, Values.text("https://get.docker.com")),
-            commonFlag("swarm-master", PluginFlag.Kind.BOOL, Values.bool(false)),
-            commonFlag("swarm-host", PluginFlag.Kind.STRING, Values.text("tcp://0.0.0.0:3376")),
-            commonFlag("swarm-discovery", PluginFlag.Kind.STRING, Values.text("")));
+            commonFlag("engine-install-url", PluginFlag.FlagType.STRING, Values.text("https://get.docker.com")),
+            commonFlag("swarm-master", PluginFlag.FlagType.BOOL, Values.bool(false)),
+            commonFlag("swarm-host", PluginFlag.FlagType.STRING, Values.text("tcp://0.0.0.0:3376")),
+            commonFlag("swarm-discovery", PluginFlag.FlagType.STRING, Values.text("")));
 
-    private static PluginFlag commonFlag(String name, PluginFlag.Kind kind, Value defaultValue) {
+    private static PluginFlag commonFlag(String name, PluginFlag.FlagType kind, Value defaultValue) {
         return new PluginFlag(name, kind, List.of(), defaultValue, "");
     }
 

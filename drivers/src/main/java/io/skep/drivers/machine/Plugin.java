@@ -16,7 +16,7 @@ public interface Plugin extends AutoCloseable {
     List<PluginFlag> flags() throws RemoteException;
 
     /** Restores the plugin's config for a machine. The config is JSON that only the plugin understands. */
-    void load(String config) throws RemoteException;
+    void loadConfig(String config) throws RemoteException;
 
     /** Returns the plugin's current config for the machine. */
     String config() throws RemoteException;
@@ -65,10 +65,10 @@ public interface Plugin extends AutoCloseable {
 
     void remove() throws RemoteException;
 
-    Power power() throws RemoteException;
+    PluginMachineState state() throws RemoteException;
 
     /** Returns the SSH connection details of the running machine. */
-    Login login() throws RemoteException;
+    SshAccess sshAccess() throws RemoteException;
 
     /**
      * Returns the URL of the machine's engine, such as {@code tcp://192.0.2.1:2376}, or an empty string if the machine
@@ -80,14 +80,14 @@ public interface Plugin extends AutoCloseable {
     String address() throws RemoteException;
 
     /** Returns values that uniquely identify the plugin process, for {@link Plugins#terminateOrphan}. */
-    Entries process();
+    Entries processIdentity();
 
     /** Terminates the plugin process. The machine is not affected. */
     @Override
     void close();
 
     /** The states of a machine, with their numbers in the plugin protocol. */
-    enum Power {
+    enum PluginMachineState {
         UNKNOWN(0),
         RUNNING(1),
         PAUSED(2),
@@ -100,13 +100,13 @@ public interface Plugin extends AutoCloseable {
 
         private final int number;
 
-        Power(int number) {
+        PluginMachineState(int number) {
             this.number = number;
         }
 
-        static Power of(int number) {
+        static PluginMachineState of(int number) {
             return Stream.of(values())
-                    .filter(power -> power.number == number)
+                    .filter(state -> state.number == number)
                     .findFirst()
                     .orElse(UNKNOWN);
         }
@@ -117,5 +117,5 @@ public interface Plugin extends AutoCloseable {
      *
      * @param key the private key file; empty if an SSH agent holds the key
      */
-    record Login(String address, int port, String user, String key) {}
+    record SshAccess(String address, int port, String user, String key) {}
 }

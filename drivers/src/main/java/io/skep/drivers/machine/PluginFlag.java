@@ -21,13 +21,14 @@ import java.util.Optional;
  * @param defaultValue the default value
  * @param usage the plugin's help text
  */
-public record PluginFlag(String name, Kind kind, List<String> environmentVariables, Value defaultValue, String usage) {
+public record PluginFlag(
+        String name, FlagType kind, List<String> environmentVariables, Value defaultValue, String usage) {
     public PluginFlag {
         environmentVariables = List.copyOf(environmentVariables);
     }
 
     /** The type of a flag's value. {@code goType} is the name of the type in Go. */
-    public enum Kind {
+    public enum FlagType {
         STRING("string", "a string"),
         INT("int", "a whole number"),
         BOOL("bool", "true or false"),
@@ -36,7 +37,7 @@ public record PluginFlag(String name, Kind kind, List<String> environmentVariabl
         private final String goType;
         private final String description;
 
-        Kind(String type, String description) {
+        FlagType(String type, String description) {
             this.goType = type;
             this.description = description;
         }
@@ -62,17 +63,17 @@ public record PluginFlag(String name, Kind kind, List<String> environmentVariabl
                         Values.textOf(fields, "Usage").orElse("")));
     }
 
-    private static Optional<Kind> kind(String type) {
+    private static Optional<FlagType> kind(String type) {
         return switch (type.substring(type.lastIndexOf('.') + 1)) {
-            case "StringFlag" -> Optional.of(Kind.STRING);
-            case "IntFlag" -> Optional.of(Kind.INT);
-            case "BoolFlag" -> Optional.of(Kind.BOOL);
-            case "StringSliceFlag" -> Optional.of(Kind.STRING_LIST);
+            case "StringFlag" -> Optional.of(FlagType.STRING);
+            case "IntFlag" -> Optional.of(FlagType.INT);
+            case "BoolFlag" -> Optional.of(FlagType.BOOL);
+            case "StringSliceFlag" -> Optional.of(FlagType.STRING_LIST);
             default -> Optional.empty();
         };
     }
 
-    private static Value zeroValue(Kind kind) {
+    private static Value zeroValue(FlagType kind) {
         return switch (kind) {
             case STRING -> Values.text("");
             case INT -> Values.number(0);
@@ -130,7 +131,7 @@ public record PluginFlag(String name, Kind kind, List<String> environmentVariabl
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .flatMap(text -> convert(
-                        kind == Kind.STRING_LIST
+                        kind == FlagType.STRING_LIST
                                 ? Values.texts(List.of(text.strip().split("\\s*,\\s*")))
                                 : Values.text(text)));
     }

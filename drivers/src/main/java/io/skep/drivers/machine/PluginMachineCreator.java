@@ -12,10 +12,10 @@ import java.util.Map;
 /**
  * Creates a machine through a plugin.
  *
- * @param plugin the plugin's name
+ * @param pluginName the plugin's name
  * @param options the value of every flag to send to the plugin
  */
-record PluginMachineCreator(Plugins plugins, MachineDirectories directories, String plugin, Entries options) {
+record PluginMachineCreator(Plugins plugins, MachineDirectories directories, String pluginName, Entries options) {
 
     /**
      * Creates the machine and returns its directory. The plugin's config is saved before creation starts and whenever
@@ -23,24 +23,24 @@ record PluginMachineCreator(Plugins plugins, MachineDirectories directories, Str
      */
     MachineDirectory create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         MachineDirectory directory = MachineDirectory.create(
-                directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(plugin)));
-        try (Plugin running = plugins.start(plugin, site::say)) {
-            running.load(JsonEncoder.encode(Entries.of(Map.of(
+                directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(pluginName)));
+        try (Plugin runningPlugin = plugins.start(pluginName, site::say)) {
+            runningPlugin.loadConfig(JsonEncoder.encode(Entries.of(Map.of(
                     "MachineName", Values.text(directory.name()),
                     "StorePath", Values.text(directories.storagePath().toString())))));
-            running.configure(options);
-            running.preCreateCheck();
+            runningPlugin.configure(options);
+            runningPlugin.preCreateCheck();
             MachineDirectory inProgress = directory.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG,
-                    Values.text(running.config()),
+                    Values.text(runningPlugin.config()),
                     MachineMetadata.PROCESS,
-                    running.process())));
-            running.createOrRemove(
+                    runningPlugin.processIdentity())));
+            runningPlugin.createOrRemove(
                     config -> inProgress.saveMetadata(Entries.NONE.with(MachineMetadata.CONFIG, Values.text(config))),
                     inProgress::clear);
             return inProgress.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG,
-                    Values.text(running.config()),
+                    Values.text(runningPlugin.config()),
                     MachineMetadata.PROCESS,
                     Entries.NONE,
                     MachineMetadata.CREATED,

@@ -2,8 +2,8 @@ package io.skep.drivers.machine;
 
 import io.skep.drivers.Found;
 import io.skep.drivers.Site;
-import io.skep.drivers.machine.Plugin.Login;
-import io.skep.drivers.machine.Plugin.Power;
+import io.skep.drivers.machine.Plugin.PluginMachineState;
+import io.skep.drivers.machine.Plugin.SshAccess;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -44,16 +44,16 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     }
 
     private Found observe(Plugin plugin) throws RemoteException {
-        if (plugin.power() != Power.RUNNING
+        if (plugin.state() != PluginMachineState.RUNNING
                 || directory.metadataValue(MachineMetadata.HOST_KEY).isEmpty()) {
             return toFound(Optional.empty());
         }
-        Login login = plugin.login();
+        SshAccess sshAccess = plugin.sshAccess();
         return toFound(Optional.of(new Endpoint(
-                login.address(),
-                login.port(),
-                login.user(),
-                Optional.of(login.key()).filter(key -> !key.isEmpty()).map(Path::of),
+                sshAccess.address(),
+                sshAccess.port(),
+                sshAccess.user(),
+                Optional.of(sshAccess.key()).filter(key -> !key.isEmpty()).map(Path::of),
                 new HostTrust.PublicKey(directory.metadataValue(MachineMetadata.HOST_KEY)))));
     }
 
@@ -66,7 +66,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     private Plugin startPlugin() throws RemoteException, InterruptedException {
         Plugin plugin = plugins.start(directory.metadataValue(MachineMetadata.PLUGIN), site::say);
         try {
-            plugin.load(directory.metadataValue(MachineMetadata.CONFIG));
+            plugin.loadConfig(directory.metadataValue(MachineMetadata.CONFIG));
             return plugin;
         } catch (RemoteException | RuntimeException e) {
             plugin.close();
@@ -82,8 +82,8 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
                 return current;
             }
             ensureRunning(plugin);
-            Login login = plugin.login();
-            String key = hostKeyScanner.fetch(login.address(), login.port());
+            SshAccess sshAccess = plugin.sshAccess();
+            String key = hostKeyScanner.fetch(sshAccess.address(), sshAccess.port());
             String storedKey = directory.metadataValue(MachineMetadata.HOST_KEY);
             MachineDirectory updated = directory.saveMetadata(Entries.of(Map.of(
                     MachineMetadata.CONFIG, Values.text(plugin.config()),
@@ -93,30 +93,30 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     }
 
     private void ensureRunning(Plugin plugin) throws RemoteException, InterruptedException {
-        Power power = plugin.power();
-        if (power != Power.RUNNING && power != Power.STARTING) {
+        PluginMachineState state = plugin.state();
+        if (state != PluginMachineState.RUNNING && state != PluginMachineState.STARTING) {
             plugin.start();
         }
-        awaitState(plugin, Power.RUNNING, "is still not running ten minutes after it was started");
+        awaitState(plugin, PluginMachineState.RUNNING, "is still not running ten minutes after it was started");
     }
 
     /** Shuts the machine down if necessary and waits until it has stopped. */
     void stop() throws RemoteException, InterruptedException {
         try (Plugin plugin = startPlugin()) {
-            Power power = plugin.power();
-            if (power != Power.STOPPED && power != Power.STOPPING) {
+            PluginMachineState state = plugin.state();
+            if (state != PluginMachineState.STOPPED && state != PluginMachineState.STOPPING) {
                 plugin.stop();
             }
-            awaitState(plugin, Power.STOPPED, "has still not stopped ten minutes after the stop request");
+            awaitState(plugin, PluginMachineState.STOPPED, "has still not stopped ten minutes after the stop request");
         }
     }
 
-    private void awaitState(Plugin plugin, Power desired, String timeoutMessage)
+    private void awaitState(Plugin plugin, PluginMachineState desired, String timeoutMessage)
             throws RemoteException, InterruptedException {
-        if (!POWER_POLLING.await(() -> plugin.power() == desired)) {
+        if (!POWER_POLLING.await(() -> plugin.state() == desired)) {
             throw new RemoteException(
                     "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state "
-                            + plugin.power(),
+                            + plugin.state(),
                     false);
         }
     }

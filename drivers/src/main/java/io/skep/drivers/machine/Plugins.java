@@ -17,7 +17,7 @@ public interface Plugins {
      * @param path the directories to search, in PATH format
      */
     static Plugins onPath(String path) {
-        return new PluginPrograms(path);
+        return new PluginExecutables(path);
     }
 
     /** Returns whether the named plugin is installed on this machine. */
@@ -33,7 +33,7 @@ public interface Plugins {
     /**
      * Terminates a plugin that a killed run left running.
      *
-     * @param process the value that {@link Plugin#process} returned
+     * @param process the value that {@link Plugin#processIdentity} returned
      * @return the plugin's final config for its machine, if the process was still running
      */
     Optional<String> terminateOrphan(Entries process) throws InterruptedException;

@@ -55,11 +55,11 @@ final class RunningPlugin implements Plugin {
         };
     }
 
-    private interface Call {
+    private interface RpcCall {
         Value execute() throws IOException, PluginException;
     }
 
-    private Value invoke(Call call) throws RemoteException {
+    private Value invoke(RpcCall call) throws RemoteException {
         try {
             return call.execute();
         } catch (PluginException e) {
@@ -83,7 +83,7 @@ final class RunningPlugin implements Plugin {
     }
 
     @Override
-    public void load(String config) throws RemoteException {
+    public void loadConfig(String config) throws RemoteException {
         invoke(() -> rpc.call(SERVICE + "SetConfigRaw", config));
     }
 
@@ -148,13 +148,13 @@ final class RunningPlugin implements Plugin {
     }
 
     @Override
-    public Power power() throws RemoteException {
-        return Power.of(((Numeric) invoke("GetState")).number().intValue());
+    public PluginMachineState state() throws RemoteException {
+        return PluginMachineState.of(((Numeric) invoke("GetState")).number().intValue());
     }
 
     @Override
-    public Login login() throws RemoteException {
-        return new Login(
+    public SshAccess sshAccess() throws RemoteException {
+        return new SshAccess(
                 text(invoke("GetSSHHostname")),
                 ((Numeric) invoke("GetSSHPort")).number().intValue(),
                 text(invoke("GetSSHUsername")),
@@ -162,8 +162,8 @@ final class RunningPlugin implements Plugin {
     }
 
     @Override
-    public Entries process() {
-        return new PluginProcessRecord(process.pid(), PluginProcessRecord.startTimeOf(process.toHandle()), address)
+    public Entries processIdentity() {
+        return new PluginProcessIdentity(process.pid(), PluginProcessIdentity.startTimeOf(process.toHandle()), address)
                 .toEntries();
     }
 

@@ -1,7 +1,7 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.HostTag;
-import io.skep.drivers.openstack.OpenStackClient.Service;
+import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.remote.RemoteException;
@@ -32,7 +32,7 @@ record NeutronPorts(OpenStackClient client) {
         String description = OpenStackMetadata.description(tag);
         return client
                 .list(
-                        Service.NETWORK,
+                        ServiceType.NETWORK,
                         path + "?description=" + URLEncoder.encode(description, StandardCharsets.UTF_8),
                         field)
                 .stream()
@@ -41,41 +41,41 @@ record NeutronPorts(OpenStackClient client) {
     }
 
     /** Creates the host's port if it is missing, puts it in exactly the given security groups, and returns its ID. */
-    String ensure(HostTag tag, String network, List<String> groups) throws RemoteException, InterruptedException {
+    String ensure(HostTag tag, String networkId, List<String> groupIds) throws RemoteException, InterruptedException {
         Map<String, Object> request = Map.of(
                 "network_id",
-                network,
+                networkId,
                 "name",
                 HostLabels.machineName(tag),
                 "description",
                 OpenStackMetadata.description(tag),
                 "security_groups",
-                groups);
+                groupIds);
         JsonNode port = IdempotentCreate.findOrCreate(
                 () -> find(tag),
-                () -> client.post(Service.NETWORK, "/ports", Map.of("port", request))
+                () -> client.post(ServiceType.NETWORK, "/ports", Map.of("port", request))
                         .path("port"));
         String id = port.path("id").asString("");
         TreeSet<String> currentGroups = new TreeSet<>();
         port.path("security_groups").forEach(group -> currentGroups.add(group.asString("")));
-        if (!currentGroups.equals(new TreeSet<>(groups))) {
-            client.put(Service.NETWORK, "/ports/" + id, Map.of("port", Map.of("security_groups", groups)));
+        if (!currentGroups.equals(new TreeSet<>(groupIds))) {
+            client.put(ServiceType.NETWORK, "/ports/" + id, Map.of("port", Map.of("security_groups", groupIds)));
         }
         return id;
     }
 
-    void ensureFloatingIp(HostTag tag, String pool, String port) throws RemoteException, InterruptedException {
-        Map<String, Object> request =
-                Map.of("floating_network_id", pool, "port_id", port, "description", OpenStackMetadata.description(tag));
+    void ensureFloatingIp(HostTag tag, String poolId, String portId) throws RemoteException, InterruptedException {
+        Map<String, Object> request = Map.of(
+                "floating_network_id", poolId, "port_id", portId, "description", OpenStackMetadata.description(tag));
         JsonNode floatingIp = IdempotentCreate.findOrCreate(
                 () -> findFloatingIp(tag),
-                () -> client.post(Service.NETWORK, "/floatingips", Map.of("floatingip", request))
+                () -> client.post(ServiceType.NETWORK, "/floatingips", Map.of("floatingip", request))
                         .path("floatingip"));
-        if (!floatingIp.path("port_id").asString("").equals(port)) {
+        if (!floatingIp.path("port_id").asString("").equals(portId)) {
             client.put(
-                    Service.NETWORK,
+                    ServiceType.NETWORK,
                     "/floatingips/" + floatingIp.path("id").asString(""),
-                    Map.of("floatingip", Map.of("port_id", port)));
+                    Map.of("floatingip", Map.of("port_id", portId)));
         }
     }
 
@@ -87,9 +87,10 @@ record NeutronPorts(OpenStackClient client) {
         removeByDescription(tag, "/ports", "ports");
     }
 
-    private void removeByDescription(HostTag tag, String path, String field) throws RemoteException, InterruptedException {
+    private void removeByDescription(HostTag tag, String path, String field)
+            throws RemoteException, InterruptedException {
         for (JsonNode resource : findByDescription(tag, path, field)) {
-            client.delete(Service.NETWORK, path + "/" + resource.path("id").asString(""));
+            client.delete(ServiceType.NETWORK, path + "/" + resource.path("id").asString(""));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.openstack.OpenStackClient.Service;
+import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
@@ -29,7 +29,9 @@ record NeutronSecurityGroups(OpenStackClient client) {
 
     Optional<JsonNode> find(Ownership owner) throws RemoteException, InterruptedException {
         String description = URLEncoder.encode(OpenStackMetadata.description(owner), StandardCharsets.UTF_8);
-        return client.list(Service.NETWORK, "/security-groups?description=" + description, "security_groups").stream()
+        return client
+                .list(ServiceType.NETWORK, "/security-groups?description=" + description, "security_groups")
+                .stream()
                 .filter(group -> group.path("description").asString("").equals(OpenStackMetadata.description(owner)))
                 .findFirst();
     }
@@ -40,7 +42,7 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
         return IdempotentCreate.findOrCreate(
                         () -> find(owner),
-                        () -> client.post(Service.NETWORK, "/security-groups", Map.of("security_group", group))
+                        () -> client.post(ServiceType.NETWORK, "/security-groups", Map.of("security_group", group))
                                 .path("security_group"))
                 .path("id")
                 .asString("");
@@ -58,7 +60,7 @@ record NeutronSecurityGroups(OpenStackClient client) {
         for (JsonNode rule : group.get().path("security_group_rules")) {
             if (rule.path("direction").asString("").equals("ingress") && !missing.remove(parseRule(rule, id))) {
                 client.delete(
-                        Service.NETWORK,
+                        ServiceType.NETWORK,
                         "/security-group-rules/" + rule.path("id").asString(""));
             }
         }
@@ -67,10 +69,10 @@ record NeutronSecurityGroups(OpenStackClient client) {
         }
     }
 
-    private void addRule(String group, OpenPorts ports) throws RemoteException, InterruptedException {
+    private void addRule(String groupId, OpenPorts ports) throws RemoteException, InterruptedException {
         TreeMap<String, Object> rule = new TreeMap<>(Map.of(
                 "security_group_id",
-                group,
+                groupId,
                 "direction",
                 "ingress",
                 "ethertype",
@@ -82,12 +84,12 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 "port_range_max",
                 ports.last()));
         if (ports.source().isEmpty()) {
-            rule.put("remote_group_id", group);
+            rule.put("remote_group_id", groupId);
         } else {
             rule.put("remote_ip_prefix", ports.source());
         }
         try {
-            client.post(Service.NETWORK, "/security-group-rules", Map.of("security_group_rule", rule));
+            client.post(ServiceType.NETWORK, "/security-group-rules", Map.of("security_group_rule", rule));
         } catch (OpenStackApiException e) {
             // The rule may already exist, created by a request whose response was lost.
             if (!e.errorType().equals("SecurityGroupRuleExists")) {
@@ -96,8 +98,8 @@ record NeutronSecurityGroups(OpenStackClient client) {
         }
     }
 
-    private static OpenPorts parseRule(JsonNode rule, String group) {
-        boolean fromMembers = rule.path("remote_group_id").asString("").equals(group);
+    private static OpenPorts parseRule(JsonNode rule, String groupId) {
+        boolean fromMembers = rule.path("remote_group_id").asString("").equals(groupId);
         String source = fromMembers ? "" : rule.path("remote_ip_prefix").asString("anybody");
         return new OpenPorts(
                 rule.path("protocol").asString(""),
@@ -112,7 +114,7 @@ record NeutronSecurityGroups(OpenStackClient client) {
         while (group.isPresent()) {
             try {
                 client.delete(
-                        Service.NETWORK,
+                        ServiceType.NETWORK,
                         "/security-groups/" + group.get().path("id").asString(""));
             } catch (OpenStackApiException e) {
                 if (e.status() == 409) {

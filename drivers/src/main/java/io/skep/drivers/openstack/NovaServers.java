@@ -2,7 +2,7 @@ package io.skep.drivers.openstack;
 
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.openstack.OpenStackClient.Service;
+import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
@@ -56,7 +56,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
 
     /** Lists all servers. Nova cannot filter by metadata. */
     private List<NovaServer> listAll() throws RemoteException, InterruptedException {
-        return client.list(Service.COMPUTE, "/servers/detail", "servers").stream()
+        return client.list(ServiceType.COMPUTE, "/servers/detail", "servers").stream()
                 .map(NovaServer::new)
                 .toList();
     }
@@ -67,14 +67,14 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
      */
     private List<NovaServer> findByNamePrefix(String prefix) throws RemoteException, InterruptedException {
         String pattern = URLEncoder.encode(prefix.replaceAll("[^A-Za-z0-9_-]", "."), StandardCharsets.UTF_8);
-        return client.list(Service.COMPUTE, "/servers/detail?name=" + pattern, "servers").stream()
+        return client.list(ServiceType.COMPUTE, "/servers/detail?name=" + pattern, "servers").stream()
                 .map(NovaServer::new)
                 .filter(server -> server.name().startsWith(prefix))
                 .toList();
     }
 
     String create(Map<String, Object> server) throws RemoteException, InterruptedException {
-        return client.post(Service.COMPUTE, "/servers", Map.of("server", server))
+        return client.post(ServiceType.COMPUTE, "/servers", Map.of("server", server))
                 .path("server")
                 .path("id")
                 .asString("");
@@ -83,7 +83,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     /** Merges entries into the server's metadata. */
     void updateMetadata(NovaServer server, Map<String, String> metadata) throws RemoteException, InterruptedException {
         if (!server.metadata().entries().entrySet().containsAll(metadata.entrySet())) {
-            client.post(Service.COMPUTE, "/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
+            client.post(ServiceType.COMPUTE, "/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
         }
     }
 
@@ -97,13 +97,14 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
             default -> "";
         };
         if (!action.isEmpty()) {
-            client.post(Service.COMPUTE, "/servers/" + server.id() + "/action", Collections.singletonMap(action, null));
+            client.post(
+                    ServiceType.COMPUTE, "/servers/" + server.id() + "/action", Collections.singletonMap(action, null));
         }
     }
 
     /** Shuts down a running server and waits until it is off. */
     void stop(HostTag tag, String id) throws RemoteException, InterruptedException {
-        client.post(Service.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
+        client.post(ServiceType.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
         Backoff backoff = polling.start();
         while (read(id).isRunning()) {
             awaitNext(backoff, tag, "shutting down");
@@ -111,7 +112,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     }
 
     private NovaServer read(String id) throws RemoteException, InterruptedException {
-        return new NovaServer(client.get(Service.COMPUTE, "/servers/" + id).path("server"));
+        return new NovaServer(client.get(ServiceType.COMPUTE, "/servers/" + id).path("server"));
     }
 
     NovaServer awaitRunning(HostTag tag, String id) throws RemoteException, InterruptedException {
@@ -135,7 +136,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
 
     /** Deletes a server and waits until it is gone, because it holds its port until then. */
     void delete(HostTag tag, String id) throws RemoteException, InterruptedException {
-        client.delete(Service.COMPUTE, "/servers/" + id);
+        client.delete(ServiceType.COMPUTE, "/servers/" + id);
         Backoff backoff = polling.start();
         while (exists(id)) {
             awaitNext(backoff, tag, "being deleted");
@@ -144,7 +145,7 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
 
     private boolean exists(String id) throws RemoteException, InterruptedException {
         try {
-            return !client.get(Service.COMPUTE, "/servers/" + id)
+            return !client.get(ServiceType.COMPUTE, "/servers/" + id)
                     .path("server")
                     .path("status")
                     .asString("")

@@ -60,7 +60,7 @@ record OpenPorts(String protocol, int first, int last, String source) {
 
     static String encode(Collection<OpenPorts> ports) {
         return ports.stream()
-                .map(each -> each.protocol + "," + each.first + "," + each.last + "," + each.source)
+                .map(range -> range.protocol + "," + range.first + "," + range.last + "," + range.source)
                 .collect(Collectors.joining(" "));
     }
 }

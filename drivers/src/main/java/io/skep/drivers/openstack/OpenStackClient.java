@@ -22,14 +22,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class OpenStackClient {
 
     /** An OpenStack service, identified by its type in the Keystone catalog. */
-    enum Service {
+    enum ServiceType {
         COMPUTE("compute", ""),
         NETWORK("network", "/v2.0");
 
         private final String type;
         private final String version;
 
-        Service(String type, String version) {
+        ServiceType(String type, String version) {
             this.type = type;
             this.version = version;
         }
@@ -64,20 +64,20 @@ final class OpenStackClient {
         return region.orElse(keystoneUrl);
     }
 
-    JsonNode get(Service service, String path) throws RemoteException, InterruptedException {
+    JsonNode get(ServiceType service, String path) throws RemoteException, InterruptedException {
         return call("GET", service, path, null);
     }
 
-    JsonNode post(Service service, String path, Object body) throws RemoteException, InterruptedException {
+    JsonNode post(ServiceType service, String path, Object body) throws RemoteException, InterruptedException {
         return call("POST", service, path, body);
     }
 
-    JsonNode put(Service service, String path, Object body) throws RemoteException, InterruptedException {
+    JsonNode put(ServiceType service, String path, Object body) throws RemoteException, InterruptedException {
         return call("PUT", service, path, body);
     }
 
     /** Deletes a resource. Succeeds if it is already gone. */
-    void delete(Service service, String path) throws RemoteException, InterruptedException {
+    void delete(ServiceType service, String path) throws RemoteException, InterruptedException {
         try {
             call("DELETE", service, path, null);
         } catch (OpenStackApiException e) {
@@ -88,7 +88,7 @@ final class OpenStackClient {
     }
 
     /** Returns the items from all pages of a list. */
-    List<JsonNode> list(Service service, String path, String field) throws RemoteException, InterruptedException {
+    List<JsonNode> list(ServiceType service, String path, String field) throws RemoteException, InterruptedException {
         List<JsonNode> items = new ArrayList<>();
         String next = path;
         while (!next.isEmpty()) {
@@ -111,12 +111,12 @@ final class OpenStackClient {
         return items;
     }
 
-    private JsonNode call(String method, Service service, String path, @Nullable Object body)
+    private JsonNode call(String method, ServiceType service, String path, @Nullable Object body)
             throws RemoteException, InterruptedException {
-        Session current = session(null);
+        Session current = ensureSession(null);
         HttpResponse<byte[]> response = send(method, endpoint(current, service) + path, current.token(), body);
         if (response.statusCode() == 401) {
-            Session renewed = session(current);
+            Session renewed = ensureSession(current);
             response = send(method, endpoint(renewed, service) + path, renewed.token(), body);
         }
         return OpenStackResponses.parse(JSON, response, method + " " + path.replaceAll("\\?.*", ""));
@@ -127,7 +127,7 @@ final class OpenStackClient {
      *
      * @param expired a session whose token the cloud has rejected, or null
      */
-    private synchronized Session session(@Nullable Session expired) throws RemoteException, InterruptedException {
+    private synchronized Session ensureSession(@Nullable Session expired) throws RemoteException, InterruptedException {
         Session current = session;
         if (current == null || current.equals(expired)) {
             HttpResponse<byte[]> response =
@@ -166,7 +166,7 @@ final class OpenStackClient {
         }
     }
 
-    private String endpoint(Session current, Service service) throws RemoteException {
+    private String endpoint(Session current, ServiceType service) throws RemoteException {
         for (JsonNode entry : current.catalog()) {
             for (JsonNode endpoint : entry.path("endpoints")) {
                 if (entry.path("type").asString("").equals(service.type)

@@ -7,7 +7,6 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.machine.Plugin.Power;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.RemoteException;
@@ -83,7 +82,7 @@ public final class OpenStackDriver implements Driver, PowerControl {
 
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return hosts(site).remains(tag);
+        return hosts(site).describeLeftovers(tag);
     }
 
     /** Lists the topology's hosts. The driver is unavailable if the environment names no cloud. */

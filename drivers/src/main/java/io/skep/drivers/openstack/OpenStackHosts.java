@@ -57,7 +57,7 @@ final class OpenStackHosts {
         return Optional.of(toFound(site, tag, server.get()));
     }
 
-    Optional<String> remains(HostTag tag) throws RemoteException, InterruptedException {
+    Optional<String> describeLeftovers(HostTag tag) throws RemoteException, InterruptedException {
         if (ports.findFloatingIp(tag).isPresent()) {
             return Optional.of("its floating IP");
         }
@@ -108,13 +108,13 @@ final class OpenStackHosts {
                     + ", and a server's key can only be set at creation. Restore the file, or replace the host with"
                     + " `skep apply -replace='" + tag.address() + "'`.");
         }
-        String port = ensureNetworking(site, tag, request);
+        String portId = ensureNetworking(site, tag, request);
         String id = existing.isPresent()
                 ? existing.get().id()
                 : IdempotentCreate.findOrCreate(
                         () -> servers.find(tag).map(NovaServer::id),
                         () -> servers.create(
-                                request.body(tag, port, loginKey(site).ensure())));
+                                request.body(tag, portId, loginKey(site).ensure())));
         if (existing.isPresent()) {
             servers.start(existing.get());
         }
@@ -161,19 +161,19 @@ final class OpenStackHosts {
         for (String group : settings.securityGroups()) {
             groupIds.add(lookup.findSecurityGroupId(group));
         }
-        String network = lookup.findNetworkId(settings.text("network"));
+        String networkId = lookup.findNetworkId(settings.text("network"));
         Optional<String> pool = settings.text("floating_pool");
-        String port;
+        String portId;
         // The lock keeps a concurrent destroy of the last host from removing the group before this host's port uses it.
         synchronized (this) {
             loginKey(site).ensure();
             groupIds.add(groups.ensure(tag.owner()));
-            port = ports.ensure(tag, network, groupIds);
+            portId = ports.ensure(tag, networkId, groupIds);
         }
         if (pool.isPresent()) {
-            ports.ensureFloatingIp(tag, lookup.findFloatingPoolId(pool.get()), port);
+            ports.ensureFloatingIp(tag, lookup.findFloatingPoolId(pool.get()), portId);
         }
-        return port;
+        return portId;
     }
 
     /**
@@ -189,9 +189,9 @@ final class OpenStackHosts {
     }
 
     private Found toFound(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {
-        Optional<String> fixed = server.fixedAddress();
+        Optional<String> fixedAddress = server.fixedAddress();
         boolean hasFloatingIp = server.setting("floating_pool").isPresent();
-        Optional<String> sshAddress = hasFloatingIp ? floatingAddress(tag) : fixed;
+        Optional<String> sshAddress = hasFloatingIp ? floatingAddress(tag) : fixedAddress;
         Optional<Endpoint> endpoint = !server.isRunning()
                 ? Optional.empty()
                 : sshAddress.flatMap(address -> server.hostKey()
@@ -205,7 +205,7 @@ final class OpenStackHosts {
                 server.id(),
                 endpoint.isPresent() && loginKey(site).exists(),
                 endpoint,
-                endpoint.isPresent() && hasFloatingIp ? fixed : Optional.empty(),
+                endpoint.isPresent() && hasFloatingIp ? fixedAddress : Optional.empty(),
                 server.settings());
     }
 

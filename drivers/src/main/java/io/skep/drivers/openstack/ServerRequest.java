@@ -25,14 +25,14 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
      *
      * @param authorizedKey the public SSH key that is authorized to log in
      */
-    Map<String, Object> body(HostTag tag, String port, String authorizedKey)
+    Map<String, Object> body(HostTag tag, String portId, String authorizedKey)
             throws RemoteException, InterruptedException {
         SshKey hostKey = SshKey.make(tag.name());
         TreeMap<String, Object> server = new TreeMap<>();
         JsonNode image = lookup.findImage(settings.image());
         server.put("name", HostLabels.machineName(tag));
         server.put("flavorRef", lookup.findFlavor(settings).path("id").asString(""));
-        server.put("networks", List.of(Map.of("port", port)));
+        server.put("networks", List.of(Map.of("port", portId)));
         server.put(
                 "metadata",
                 metadata(tag)

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param groups the hosts grouped by price, in the order of the price list
  * @param unpriced the driver of each host that has no price in the list
  */
-public record FleetCost(PriceList prices, List<Group> groups, SortedMap<Address, String> unpriced) {
+public record FleetCost(PriceList prices, List<PriceGroup> groups, SortedMap<Address, String> unpriced) {
 
     /** The number of hosts with one price, before and after the plan. */
-    public record Group(Price price, int before, int after) {
+    public record PriceGroup(Price price, int before, int after) {
 
         public BigDecimal costBefore() {
             return price.monthly().multiply(BigDecimal.valueOf(before));
@@ -100,9 +100,9 @@ public record FleetCost(PriceList prices, List<Group> groups, SortedMap<Address,
         TreeMap<Address, String> unpriced = new TreeMap<>();
         List<Price> pricesBefore = lookUpPrices(before, prices, unpriced);
         List<Price> pricesAfter = lookUpPrices(after, prices, unpriced);
-        List<Group> groups = prices.prices().stream()
+        List<PriceGroup> groups = prices.prices().stream()
                 .distinct()
-                .map(price -> new Group(
+                .map(price -> new PriceGroup(
                         price, Collections.frequency(pricesBefore, price), Collections.frequency(pricesAfter, price)))
                 .filter(group -> group.before() + group.after() > 0)
                 .toList();
@@ -152,15 +152,15 @@ public record FleetCost(PriceList prices, List<Group> groups, SortedMap<Address,
 
     /** Returns the total monthly cost before the plan is applied. */
     public BigDecimal totalBefore() {
-        return sum(Group::costBefore);
+        return sum(PriceGroup::costBefore);
     }
 
     /** Returns the total monthly cost after the plan is applied. */
     public BigDecimal totalAfter() {
-        return sum(Group::costAfter);
+        return sum(PriceGroup::costAfter);
     }
 
-    private BigDecimal sum(Function<Group, BigDecimal> cost) {
+    private BigDecimal sum(Function<PriceGroup, BigDecimal> cost) {
         return groups.stream().map(cost).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 }

@@ -50,7 +50,7 @@ public final class PriceFile {
     private static final Schema TOP_LEVEL_SCHEMA =
             Schema.of(Attribute.required("currency", new Type.Text(), "The currency of all prices, such as EUR."));
 
-    private final Labels drivers = Drivers.schemas();
+    private final Labels driverSchemas = Drivers.schemas();
     private final Diagnostics problems = new Diagnostics();
     private final Evaluator evaluator;
 
@@ -100,13 +100,13 @@ public final class PriceFile {
             return Optional.empty();
         }
         String driver = block.labels().getFirst().text();
-        Optional<Schema> schema = drivers.schema(driver);
+        Optional<Schema> schema = driverSchemas.schema(driver);
         if (schema.isEmpty()) {
             Diagnostic unknown = Diagnostic.error(
                     "Unknown driver",
                     "Driver \"" + driver + "\" does not exist.",
                     block.labels().getFirst().range());
-            problems.add(NameSuggester.hint(driver, drivers.names())
+            problems.add(NameSuggester.hint(driver, driverSchemas.names())
                     .map(unknown::withHint)
                     .orElse(unknown));
             return Optional.empty();
@@ -129,13 +129,13 @@ public final class PriceFile {
     /**
      * Returns the schema of a price block: all of the driver's attributes, made optional, plus the price attributes.
      */
-    private static Schema withPrices(Schema driver) {
-        List<Attribute> all = new ArrayList<>(driver.attributes().stream()
-                .map(each -> Attribute.optional(each.name(), each.type(), each.meaning()))
+    private static Schema withPrices(Schema driverSchema) {
+        List<Attribute> attributes = new ArrayList<>(driverSchema.attributes().stream()
+                .map(attribute -> Attribute.optional(attribute.name(), attribute.type(), attribute.meaning()))
                 .toList());
-        all.add(Attribute.optional(HOUR, new Type.Number(false), "The price per hour."));
-        all.add(Attribute.optional(MONTH, new Type.Number(false), "The price per month."));
-        return new Schema(all, List.of());
+        attributes.add(Attribute.optional(HOUR, new Type.Number(false), "The price per hour."));
+        attributes.add(Attribute.optional(MONTH, new Type.Number(false), "The price per month."));
+        return new Schema(attributes, List.of());
     }
 
     private Entries decode(Body body, Schema schema, String title, SourceRange header) {

@@ -35,15 +35,19 @@ final class QemuCommands {
      * available, and CPU emulation otherwise.
      */
     static QemuCommand start(
-            QemuDirectory directory, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
+            QemuDirectory directory,
+            QemuSettings settings,
+            NoCloudSeed.NetworkConfig lan,
+            int sshPort,
+            Ownership owner) {
         List<String> args =
                 new ArrayList<>(List.of("qemu-system-x86_64", "-name", directory.name(), "-machine", "q35"));
         if (settings.kvm()) {
             args.addAll(List.of("-accel", "kvm"));
         }
         args.addAll(List.of("-accel", "tcg", "-cpu", "max"));
-        args.addAll(List.of("-smp", Long.toString(settings.machine().cpus())));
-        args.addAll(List.of("-m", Long.toString(settings.machine().memory())));
+        args.addAll(List.of("-smp", Long.toString(settings.vmSettings().cpus())));
+        args.addAll(List.of("-m", Long.toString(settings.vmSettings().memoryMb())));
         args.addAll(List.of("-display", "none", "-daemonize"));
         args.addAll(List.of("-pidfile", directory.pidFile().toString()));
         args.addAll(List.of("-qmp", "unix:" + escapeCommas(directory.socket()) + ",server=on,wait=off"));
@@ -51,7 +55,8 @@ final class QemuCommands {
         args.addAll(List.of("-drive", "file=" + escapeCommas(directory.disk()) + ",if=virtio,format=qcow2"));
         args.addAll(List.of("-drive", "file=" + escapeCommas(directory.seed()) + ",if=virtio,format=raw,readonly=on"));
         args.addAll(List.of(
-                "-netdev", "user,id=outside" + portForwards(settings.machine().publishedPorts(), sshPort)));
+                "-netdev",
+                "user,id=outside" + portForwards(settings.vmSettings().publishedPorts(), sshPort)));
         args.addAll(List.of("-device", "virtio-net-pci,netdev=outside,mac=" + lan.externalMac()));
         args.addAll(List.of("-netdev", privateNetdev(settings, owner)));
         args.addAll(List.of("-device", "virtio-net-pci,netdev=hosts,mac=" + lan.internalMac()));

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The directories of all of a user's QEMU machines, across all topologies. */
-record QemuDirectories(Path home) {
+record QemuDirectories(Path root) {
 
     /** Returns the path of a host's directory, which is named {@code <topology>-<host>}. */
     Path pathOf(HostTag tag) {
-        return home.resolve(sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name()));
+        return root.resolve(sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name()));
     }
 
     private static String sanitizeName(String name) {
@@ -42,7 +42,7 @@ record QemuDirectories(Path home) {
     }
 
     List<QemuDirectory> all() {
-        return MachineDirectory.listAll(home).stream().map(QemuDirectory::new).toList();
+        return MachineDirectory.listAll(root).stream().map(QemuDirectory::new).toList();
     }
 
     List<QemuDirectory> ownedBy(Ownership owner) {

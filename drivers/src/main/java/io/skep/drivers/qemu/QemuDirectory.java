@@ -17,7 +17,7 @@ import java.util.Optional;
 record QemuDirectory(MachineDirectory machineDirectory) {
 
     static final String HOST_KEY = "host_key";
-    static final String LOGIN = "login";
+    static final String AUTHORIZED_KEY = "login";
     static final String PRIVATE_ADDRESS = "private_address";
     static final String SSH_PORT = "ssh_port";
     static final String SETTINGS = "settings";
@@ -84,7 +84,7 @@ record QemuDirectory(MachineDirectory machineDirectory) {
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean acceptsKey(LoginKey key) {
-        return key.exists() && key.ensure().equals(machineDirectory.metadataValue(LOGIN));
+        return key.exists() && key.ensure().equals(machineDirectory.metadataValue(AUTHORIZED_KEY));
     }
 
     Found toFound(boolean running, LoginKey key) {

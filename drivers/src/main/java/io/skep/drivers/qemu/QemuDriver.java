@@ -8,7 +8,6 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.machine.Plugin.Power;
 import io.skep.drivers.vm.CloudImage;
 import io.skep.drivers.vm.SshReadiness;
 import io.skep.drivers.vm.VmSettings;
@@ -32,7 +31,7 @@ public final class QemuDriver implements Driver, PowerControl {
 
     private final Qemu qemu;
     private final SshReadiness sshReadiness;
-    private final Path cache;
+    private final Path cacheDirectory;
     private final QemuDirectories directories;
 
     /** Creates a driver that uses the local QEMU and stores machines in {@code ~/.local/share/skep/qemu}. */
@@ -44,11 +43,11 @@ public final class QemuDriver implements Driver, PowerControl {
                 LocalPaths.home().resolve(".local/share/skep/qemu"));
     }
 
-    QemuDriver(Qemu qemu, SshReadiness sshReadiness, Path cache, Path home) {
+    QemuDriver(Qemu qemu, SshReadiness sshReadiness, Path cacheDirectory, Path machinesDirectory) {
         this.qemu = qemu;
         this.sshReadiness = sshReadiness;
-        this.cache = cache;
-        this.directories = new QemuDirectories(home);
+        this.cacheDirectory = cacheDirectory;
+        this.directories = new QemuDirectories(machinesDirectory);
     }
 
     @Override
@@ -107,7 +106,7 @@ public final class QemuDriver implements Driver, PowerControl {
                 directories.find(tag).filter(QemuDirectory::isComplete).isPresent();
         Optional<Path> image = complete
                 ? Optional.empty()
-                : Optional.of(settings.machine().image().fetch(site, cache.resolve("images")));
+                : Optional.of(settings.vmSettings().image().fetch(site, cacheDirectory.resolve("images")));
         withLock(() -> {
             if (image.isPresent()) {
                 Optional<QemuDirectory> incomplete = directories.find(tag);
@@ -172,11 +171,11 @@ public final class QemuDriver implements Driver, PowerControl {
     }
 
     /** Runs an action under a machine-wide lock, so that no port or address is assigned twice. */
-    private void withLock(LocalMutex.Action<Boolean> action) throws RemoteException, InterruptedException {
+    private void withLock(LocalMutex.LockedAction<Boolean> action) throws RemoteException, InterruptedException {
         try {
-            LocalMutex.withLock(cache.resolve("qemu.lock"), action);
+            LocalMutex.withLock(cacheDirectory.resolve("qemu.lock"), action);
         } catch (IOException e) {
-            throw new RemoteException("cannot lock " + cache + ": " + e.getMessage(), false, e);
+            throw new RemoteException("cannot lock " + cacheDirectory + ": " + e.getMessage(), false, e);
         }
     }
 

@@ -38,16 +38,17 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
      * not have it.
      */
     void create(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
-        VmSettings machine = settings.machine();
+        VmSettings vmSettings = settings.vmSettings();
         Set<String> usedAddresses = directories.ownedBy(tag.owner()).stream()
                 .map(QemuDirectory::privateAddress)
                 .collect(Collectors.toSet());
-        String address = machine.address().orElseGet(() -> VmAddresses.firstFree(machine.subnet(), usedAddresses));
+        String address =
+                vmSettings.address().orElseGet(() -> VmAddresses.firstFree(vmSettings.subnet(), usedAddresses));
         Entries metadata = Entries.NONE.with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address));
         QemuDirectory directory = new QemuDirectory(MachineDirectory.create(directories.pathOf(tag), tag, metadata));
         try {
             boolean isQcow2 = Qcow2.isQcow2(image);
-            qemu.runChecked(QemuCommands.createDisk(image, isQcow2, directory.disk(), machine.disk()));
+            qemu.runChecked(QemuCommands.createDisk(image, isQcow2, directory.disk(), vmSettings.diskMb()));
         } catch (IOException e) {
             throw new RemoteException("Cannot create the disk of host " + tag.name() + ": " + e.getMessage(), false, e);
         }
@@ -80,7 +81,7 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
         }
         QemuDirectory updated = seeded.saveMetadata(QemuDirectory.SSH_PORT, Values.number(port))
                 .saveMetadata(QemuDirectory.SETTINGS, desired);
-        NoCloudSeed.Lan lan = settings.machine().lan(updated.privateAddress());
+        NoCloudSeed.NetworkConfig lan = settings.vmSettings().networkConfig(updated.privateAddress());
         qemu.runChecked(QemuCommands.start(updated, settings, lan, port, tag.owner()));
     }
 
@@ -102,12 +103,12 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
                 UUID.randomUUID().toString(),
                 tag.name(),
                 cloudInit.userData(),
-                settings.machine().lan(directory.privateAddress()));
+                settings.vmSettings().networkConfig(directory.privateAddress()));
         AtomicFile.write(directory.seed(), seed.image());
         Value publicHostKey = Values.text(hostKey.publicLine());
         return directory
                 .saveMetadata(QemuDirectory.HOST_KEY, publicHostKey)
-                .saveMetadata(QemuDirectory.LOGIN, Values.text(authorizedKey));
+                .saveMetadata(QemuDirectory.AUTHORIZED_KEY, Values.text(authorizedKey));
     }
 
     /** Shuts the machine down gracefully, and forces it off if that times out. */

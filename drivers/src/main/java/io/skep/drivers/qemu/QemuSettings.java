@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param bridge a local bridge that connects the hosts and this machine; if empty, the hosts share a private network
  * @param kvm whether hardware virtualization may be used
  */
-record QemuSettings(VmSettings machine, Optional<String> bridge, boolean kvm) {
+record QemuSettings(VmSettings vmSettings, Optional<String> bridge, boolean kvm) {
 
     private static final String KVM = "kvm";
 

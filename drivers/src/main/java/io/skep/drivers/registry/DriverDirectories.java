@@ -51,7 +51,7 @@ record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path
     Optional<Driver> load(String name) {
         Path userDriver = userDirectory.resolve(name);
         if (Files.isDirectory(userDriver)) {
-            return Optional.of(IsolatedDriver.load(name, userDriver));
+            return Optional.of(IsolatedDriverLoader.load(name, userDriver));
         }
         if (!bundled.contains(name)) {
             return Optional.empty();
@@ -63,6 +63,6 @@ record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path
         if (!Files.isDirectory(jars)) {
             throw new UserError("The driver \"" + name + "\" is missing: " + jars + " does not exist. Reinstall skep.");
         }
-        return Optional.of(IsolatedDriver.load(name, jars));
+        return Optional.of(IsolatedDriverLoader.load(name, jars));
     }
 }

@@ -84,8 +84,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<SimulatedMachine> machine =
                 SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
-        machine.ifPresent(each -> rejectForeign(each, tag));
-        return machine.map(each -> toFound(site, each));
+        machine.ifPresent(existing -> rejectForeign(existing, tag));
+        return machine.map(existing -> toFound(site, existing));
     }
 
     @Override
@@ -131,7 +131,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<SimulatedMachine> machine =
                 SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
-        if (machine.filter(each -> each.tag().equals(tag)).isPresent()) {
+        if (machine.filter(existing -> existing.tag().equals(tag)).isPresent()) {
             SimulatedMachines.requireOpen(site.ownFolder()).remove(tag);
         }
     }
@@ -143,7 +143,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        SimulatedMachines.requireOpen(site.ownFolder()).power(tag, desired);
+        SimulatedMachines.requireOpen(site.ownFolder()).setPower(tag, desired);
     }
 
     private static void rejectForeign(SimulatedMachine machine, HostTag tag) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 public final class SimulatedMachines {
 
     private static final String PREFIX = "machine/";
-    private static final Map<Path, Deque<Supplier<SimulatedMachines>>> OPEN = new ConcurrentHashMap<>();
+    private static final Map<Path, Deque<Supplier<SimulatedMachines>>> OPEN_SIMULATIONS = new ConcurrentHashMap<>();
 
     private final SortedMap<String, SimulatedMachine> byName = new TreeMap<>();
     private final Map<Integer, SimulatedMachine> byNumber = new HashMap<>();
@@ -69,14 +69,16 @@ public final class SimulatedMachines {
      * is called on every use.
      */
     public static void open(Path dataDirectory, Supplier<SimulatedMachines> simulation) {
-        OPEN.computeIfAbsent(dataDirectory, _ -> new ConcurrentLinkedDeque<>()).push(simulation);
+        OPEN_SIMULATIONS
+                .computeIfAbsent(dataDirectory, _ -> new ConcurrentLinkedDeque<>())
+                .push(simulation);
     }
 
     /** Closes a directory's simulation. Any simulation that was open for it before becomes current again. */
     public static void close(Path dataDirectory, Supplier<SimulatedMachines> simulation) {
-        OPEN.computeIfPresent(dataDirectory, (_, open) -> {
-            open.remove(simulation);
-            return open.isEmpty() ? null : open;
+        OPEN_SIMULATIONS.computeIfPresent(dataDirectory, (_, simulations) -> {
+            simulations.remove(simulation);
+            return simulations.isEmpty() ? null : simulations;
         });
     }
 
@@ -86,8 +88,8 @@ public final class SimulatedMachines {
      */
     static Optional<SimulatedMachines> findOpen(Path dataDirectory) {
         for (Path directory = dataDirectory; directory != null; directory = directory.getParent()) {
-            Deque<Supplier<SimulatedMachines>> open = OPEN.get(directory);
-            Supplier<SimulatedMachines> simulation = open == null ? null : open.peek();
+            Deque<Supplier<SimulatedMachines>> simulations = OPEN_SIMULATIONS.get(directory);
+            Supplier<SimulatedMachines> simulation = simulations == null ? null : simulations.peek();
             if (simulation != null) {
                 return Optional.of(simulation.get());
             }
@@ -127,21 +129,22 @@ public final class SimulatedMachines {
      * Creates a machine for any owner. If one with that name exists, updates its faults and key instead, and starts it
      * if it is off.
      */
-    public SimulatedMachine create(HostTag tag, String image, String faults, Duration bootTime, String key)
+    public SimulatedMachine create(HostTag tag, String image, String faults, Duration bootTime, String authorizedKey)
             throws RemoteException, InterruptedException {
         faultInjector.before(tag.name(), "create");
-        SimulatedMachine machine = createOrUpdate(tag, image, faults, bootTime, key);
+        SimulatedMachine machine = createOrUpdate(tag, image, faults, bootTime, authorizedKey);
         faultInjector.after(tag.name(), "create");
         return machine;
     }
 
     private synchronized SimulatedMachine createOrUpdate(
-            HostTag tag, String image, String faults, Duration bootTime, String key) {
+            HostTag tag, String image, String faults, Duration bootTime, String authorizedKey) {
         SimulatedMachine existing = byName.get(nameFor(tag));
-        Instant booted = existing == null || existing.isOff() ? clock.get().plus(bootTime) : existing.bootedAt();
+        Instant bootedAt = existing == null || existing.isOff() ? clock.get().plus(bootTime) : existing.bootedAt();
         SimulatedMachine machine = existing == null
-                ? new SimulatedMachine(++lastNumber, tag, image, faults, booted, key)
-                : new SimulatedMachine(existing.number(), existing.tag(), existing.image(), faults, booted, key);
+                ? new SimulatedMachine(++lastNumber, tag, image, faults, bootedAt, authorizedKey)
+                : new SimulatedMachine(
+                        existing.number(), existing.tag(), existing.image(), faults, bootedAt, authorizedKey);
         if (!machine.equals(existing)) {
             save(machine);
         }
@@ -154,7 +157,7 @@ public final class SimulatedMachines {
     }
 
     /** Powers the named machine off or on. A machine that is off does not respond. */
-    public void power(HostTag tag, Power desired) throws RemoteException, InterruptedException {
+    public void setPower(HostTag tag, Power desired) throws RemoteException, InterruptedException {
         String operation = desired == Power.ON ? "start" : "stop";
         faultInjector.before(tag.name(), operation);
         applyPower(tag, desired);
@@ -164,13 +167,13 @@ public final class SimulatedMachines {
     private synchronized void applyPower(HostTag tag, Power desired) {
         SimulatedMachine existing = byName.get(nameFor(tag));
         if (existing != null && existing.isOff() == (desired == Power.ON)) {
-            Instant booted = desired == Power.ON ? clock.get() : SimulatedMachine.NEVER;
+            Instant bootedAt = desired == Power.ON ? clock.get() : SimulatedMachine.NEVER;
             save(new SimulatedMachine(
                     existing.number(),
                     existing.tag(),
                     existing.image(),
                     existing.faults(),
-                    booted,
+                    bootedAt,
                     existing.authorizedKey()));
         }
     }

@@ -23,17 +23,17 @@ record FirstBootConfig(Site site) {
      * while keeping the data on its disk. Returns the machine's public keys as JSON, which the caller stores under
      * {@link VirtualMachine#ACCESS}.
      */
-    String prepare(VirtualMachine machine, HostTag tag, VirtualBoxSettings settings, String address) {
-        String loginKey = new LoginKey(site, "virtualbox").ensure();
+    String writeSeed(VirtualMachine machine, HostTag tag, VirtualBoxSettings settings, String address) {
+        String authorizedKey = new LoginKey(site, "virtualbox").ensure();
         SshKey hostKey = SshKey.make(tag.name());
-        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, loginKey);
+        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, authorizedKey);
         NoCloudSeed seed = new NoCloudSeed(
                 UUID.randomUUID().toString(),
                 tag.name(),
                 NoCloudSeed.userData(cloudInit, mounts(settings)),
-                settings.machine().lan(address));
+                settings.vmSettings().networkConfig(address));
         AtomicFile.write(machine.seed(), seed.image());
-        return VirtualMachine.accessJson(hostKey.publicLine(), loginKey);
+        return VirtualMachine.accessJson(hostKey.publicLine(), authorizedKey);
     }
 
     /** Returns the name of the VirtualBox shared folder for a mount point in the host. */

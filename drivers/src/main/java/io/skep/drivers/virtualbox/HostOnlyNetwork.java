@@ -83,8 +83,9 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
         try {
             return NetworkInterface.networkInterfaces()
                     .flatMap(networkInterface -> networkInterface.getInterfaceAddresses().stream())
-                    .filter(each -> each.getAddress() instanceof Inet4Address)
-                    .map(each -> Cidr.containing(each.getAddress(), each.getNetworkPrefixLength()))
+                    .filter(interfaceAddress -> interfaceAddress.getAddress() instanceof Inet4Address)
+                    .map(interfaceAddress ->
+                            Cidr.containing(interfaceAddress.getAddress(), interfaceAddress.getNetworkPrefixLength()))
                     .toList();
         } catch (SocketException e) {
             throw new UncheckedIOException("cannot list the networks of this machine", e);

@@ -16,11 +16,11 @@ import java.nio.file.StandardCopyOption;
  * user's topologies. VirtualBox may delete a base disk when the last machine that uses it is removed and that machine
  * has snapshots. The disk is then recreated on next use.
  */
-record TemplateDisk(VBoxManage vboxManage, Path cache) {
+record TemplateDisk(VBoxManage vboxManage, Path cacheDirectory) {
 
     /** Returns the base disk for an image, and creates it if it does not exist. */
     Path ensure(CloudImage image, Site site) throws RemoteException, InterruptedException {
-        Path disk = cache.resolve("virtualbox").resolve(image.id(site) + ".vdi");
+        Path disk = cacheDirectory.resolve("virtualbox").resolve(image.id(site) + ".vdi");
         try {
             return LocalMutex.withLock(disk.resolveSibling(disk.getFileName() + ".lock"), () -> {
                 if (!Files.exists(disk)) {
@@ -35,7 +35,7 @@ record TemplateDisk(VBoxManage vboxManage, Path cache) {
 
     private void create(CloudImage image, Site site, Path disk)
             throws RemoteException, IOException, InterruptedException {
-        Path file = image.fetch(site, cache.resolve("images"));
+        Path file = image.fetch(site, cacheDirectory.resolve("images"));
         site.say("Creating a base disk for all hosts from " + file.getFileName());
         Path raw = disk.resolveSibling(disk.getFileName() + ".raw");
         Path temporary = disk.resolveSibling("half-" + disk.getFileName());

@@ -61,7 +61,7 @@ final class VBoxCommands {
     /** Sets the CPU count and memory. The machine must not be running. */
     static VBoxCommand resize(String id, VmSettings size) {
         return VBoxCommand.of(
-                "modifyvm", id, "--cpus", Long.toString(size.cpus()), "--memory", Long.toString(size.memory()));
+                "modifyvm", id, "--cpus", Long.toString(size.cpus()), "--memory", Long.toString(size.memoryMb()));
     }
 
     /**
@@ -72,14 +72,19 @@ final class VBoxCommands {
      * @param console the file that receives the serial port's output
      */
     static VBoxCommand configureHardware(
-            String id, VirtualBoxSettings settings, NoCloudSeed.Lan lan, String network, int sshPort, Path console) {
+            String id,
+            VirtualBoxSettings settings,
+            NoCloudSeed.NetworkConfig lan,
+            String network,
+            int sshPort,
+            Path console) {
         List<String> args = new ArrayList<>(List.of("modifyvm", id, "--rtc-use-utc", "on", "--graphicscontroller"));
         args.addAll(List.of("vmsvga", "--vram", "16", "--audio-enabled", "off"));
         args.addAll(List.of("--uart1", "0x3F8", "4", "--uart-mode1", "file", console.toString()));
         args.addAll(
                 List.of("--nic1", "nat", "--nic-type1", "virtio", "--mac-address1", withoutColons(lan.externalMac())));
         args.addAll(List.of("--natpf1", forwardingRule(SSH_RULE, sshPort + ":22")));
-        settings.machine()
+        settings.vmSettings()
                 .publishedPorts()
                 .forEach(port -> args.addAll(List.of("--natpf1", forwardingRule("port " + port, port))));
         settings.adapter()

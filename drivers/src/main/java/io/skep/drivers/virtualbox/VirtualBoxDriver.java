@@ -26,17 +26,17 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
 
     private final VBoxManage vboxManage;
     private final SshReadiness sshReadiness;
-    private final Path cache;
+    private final Path cacheDirectory;
 
     /** Creates a driver that uses the local VirtualBox installation. */
     public VirtualBoxDriver() {
         this(new VBoxProcess("VBoxManage"), SshReadiness.DEFAULT, CloudImage.cacheDirectory());
     }
 
-    VirtualBoxDriver(VBoxManage vboxManage, SshReadiness sshReadiness, Path cache) {
+    VirtualBoxDriver(VBoxManage vboxManage, SshReadiness sshReadiness, Path cacheDirectory) {
         this.vboxManage = vboxManage;
         this.sshReadiness = sshReadiness;
-        this.cache = cache;
+        this.cacheDirectory = cacheDirectory;
     }
 
     @Override
@@ -89,15 +89,18 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
                 VirtualBoxSettings.isHostOnly(site.settings())
                         ? withLock(() -> HostOnlyNetwork.ensure(vboxManage)).applyTo(site.settings())
                         : site.settings());
-        TemplateDisk base = new TemplateDisk(vboxManage, cache);
+        TemplateDisk templateDisk = new TemplateDisk(vboxManage, cacheDirectory);
         if (!complete) {
             // Creating the base disk can take minutes, so do it outside the lock. The call below then finds it.
-            base.ensure(settings.machine().image(), site);
+            templateDisk.ensure(settings.vmSettings().image(), site);
         }
         withLock(() -> {
             if (!complete) {
                 createMachine(
-                        site, tag, settings, base.ensure(settings.machine().image(), site));
+                        site,
+                        tag,
+                        settings,
+                        templateDisk.ensure(settings.vmSettings().image(), site));
             }
             return new VmPower(vboxManage, site).ensureRunning(tag, settings);
         });
@@ -120,13 +123,13 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
                 .isPresent();
     }
 
-    private void createMachine(Site site, HostTag tag, VirtualBoxSettings settings, Path base)
+    private void createMachine(Site site, HostTag tag, VirtualBoxSettings settings, Path baseDisk)
             throws RemoteException, InterruptedException {
         Optional<VirtualMachine> incomplete = VirtualMachines.list(vboxManage).find(tag);
         if (incomplete.isPresent()) {
             new VmRemover(vboxManage, site).remove(incomplete.get());
         }
-        new VmCreator(vboxManage, VirtualMachines.list(vboxManage), site).create(tag, settings, base);
+        new VmCreator(vboxManage, VirtualMachines.list(vboxManage), site).create(tag, settings, baseDisk);
     }
 
     @Override
@@ -171,11 +174,11 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
      * Runs an action under a machine-wide lock. VirtualBox rejects a command while another one is using a disk, and no
      * port or address may be assigned twice.
      */
-    private <T> T withLock(LocalMutex.Action<T> action) throws RemoteException, InterruptedException {
+    private <T> T withLock(LocalMutex.LockedAction<T> action) throws RemoteException, InterruptedException {
         try {
-            return LocalMutex.withLock(cache.resolve("virtualbox").resolve("lock"), action);
+            return LocalMutex.withLock(cacheDirectory.resolve("virtualbox").resolve("lock"), action);
         } catch (IOException e) {
-            throw new RemoteException("cannot lock VirtualBox in " + cache + ": " + e.getMessage(), false, e);
+            throw new RemoteException("cannot lock VirtualBox in " + cacheDirectory + ": " + e.getMessage(), false, e);
         }
     }
 

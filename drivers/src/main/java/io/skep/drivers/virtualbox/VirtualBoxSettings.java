@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *     internal network
  * @param sharedFolders the local directories to share, keyed by their mount points in the host
  */
-record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMap<String, String> sharedFolders) {
+record VirtualBoxSettings(VmSettings vmSettings, Optional<String> adapter, SortedMap<String, String> sharedFolders) {
     /** Docker Machine's flags, each with the setting that it is an alias for. */
     private static final String FLAG_ALIASES = """
             cpu-count  cpus

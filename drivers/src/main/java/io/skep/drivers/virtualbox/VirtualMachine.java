@@ -36,16 +36,16 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     static final String ACCESS = "io.skep.access";
 
     private static final String HOST_KEY = "host_key";
-    private static final String LOGIN = "login";
+    private static final String AUTHORIZED_KEY = "login";
 
     private static final Pattern PROPERTY_LINE = Pattern.compile("\"?([^\"=]+)\"?=\"?(.*?)\"?");
     private static final Pattern EXTRA_DATA_LINE = Pattern.compile("Key: (\\S+), Value: (.*)");
 
     /** Parses the output of {@link VBoxCommands#showInfo} and {@link VBoxCommands#listExtraData}. */
-    static VirtualMachine parse(String properties, String metadata) {
-        Map<String, String> extraData = parsePairs(EXTRA_DATA_LINE, metadata);
+    static VirtualMachine parse(String showInfoOutput, String extraDataOutput) {
+        Map<String, String> extraData = parsePairs(EXTRA_DATA_LINE, extraDataOutput);
         return new VirtualMachine(
-                parsePairs(PROPERTY_LINE, properties),
+                parsePairs(PROPERTY_LINE, showInfoOutput),
                 entries(extraData.get(METADATA)),
                 entries(extraData.get(ACCESS)));
     }
@@ -73,8 +73,9 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     }
 
     /** Returns the JSON to set on a complete machine: its public host key and the authorized public key. */
-    static String accessJson(String hostKey, String login) {
-        return JsonEncoder.encode(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
+    static String accessJson(String hostKey, String authorizedKey) {
+        return JsonEncoder.encode(
+                Entries.of(Map.of(HOST_KEY, Values.text(hostKey), AUTHORIZED_KEY, Values.text(authorizedKey))));
     }
 
     String id() {
@@ -104,7 +105,7 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean acceptsKey(LoginKey key) {
-        return key.exists() && access.get(LOGIN).equals(Values.text(key.ensure()));
+        return key.exists() && access.get(AUTHORIZED_KEY).equals(Values.text(key.ensure()));
     }
 
     /** Returns whether a medium is attached to one of the machine's drives. */
@@ -176,7 +177,7 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
 
     boolean hasSizeOf(VmSettings size) {
         return property("cpus").equals(Long.toString(size.cpus()))
-                && property("memory").equals(Long.toString(size.memory()));
+                && property("memory").equals(Long.toString(size.memoryMb()));
     }
 
     Found toFound(LoginKey key) {

@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A snapshot of the list of all VirtualBox machines. */
-record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
+record VirtualMachines(VBoxManage vboxManage, List<MachineSummary> all) {
 
     private static final Pattern LINE = Pattern.compile("\"(.*)\" \\{(.+)}");
 
-    record Summary(String name, String id) {}
+    record MachineSummary(String name, String id) {}
 
     static VirtualMachines list(VBoxManage vboxManage) throws RemoteException, InterruptedException {
-        List<Summary> all = vboxManage
+        List<MachineSummary> all = vboxManage
                 .runChecked(VBoxCommands.listMachines())
                 .lines()
                 .map(LINE::matcher)
                 .filter(Matcher::matches)
-                .map(line -> new Summary(line.group(1), line.group(2)))
+                .map(line -> new MachineSummary(line.group(1), line.group(2)))
                 .toList();
         return new VirtualMachines(vboxManage, all);
     }
@@ -53,7 +53,7 @@ record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
         if (contains(tag)) {
             return Optional.of(read(VBoxCommands.idOf(tag)));
         }
-        for (Summary summary : all) {
+        for (MachineSummary summary : all) {
             if (summary.name().equals(nameFor(tag))) {
                 throw new ForeignHost("A virtual machine named " + summary.name() + " already exists, and "
                         + read(summary.id()).describeOwner() + ". Remove it with `VBoxManage unregistervm "
@@ -66,7 +66,7 @@ record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
     /** Returns the machines that are tagged with a topology's name, of any lineage. */
     List<VirtualMachine> ofTopology(String topology) throws RemoteException, InterruptedException {
         List<VirtualMachine> machines = new ArrayList<>();
-        for (Summary summary : all) {
+        for (MachineSummary summary : all) {
             if (summary.name().startsWith(sanitizeName(topology) + "-")) {
                 VirtualMachine machine = read(summary.id());
                 if (machine.tag()
@@ -96,7 +96,7 @@ record VirtualMachines(VBoxManage vboxManage, List<Summary> all) {
     /** Returns all machines except those whose files are missing, which stay in the list but cannot be inspected. */
     List<VirtualMachine> readAccessible() throws RemoteException, InterruptedException {
         List<VirtualMachine> machines = new ArrayList<>();
-        for (Summary summary : all) {
+        for (MachineSummary summary : all) {
             CommandResult info = vboxManage.run(VBoxCommands.showInfo(summary.id()));
             if (info.isSuccess()) {
                 machines.add(VirtualMachine.parse(

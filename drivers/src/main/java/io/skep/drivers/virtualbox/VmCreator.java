@@ -24,9 +24,9 @@ record VmCreator(VBoxManage vbox, VirtualMachines machines, Site site) {
                 .filter(other -> settings.adapter().isPresent() || other.belongsTo(tag.owner()))
                 .flatMap(other -> other.privateAddress().stream())
                 .collect(Collectors.toSet());
-        String address = settings.machine()
+        String address = settings.vmSettings()
                 .address()
-                .orElseGet(() -> VmAddresses.firstFree(settings.machine().subnet(), usedAddresses));
+                .orElseGet(() -> VmAddresses.firstFree(settings.vmSettings().subnet(), usedAddresses));
         int port = FreePort.choose(machines.sshPorts(), tag);
         String id = VBoxCommands.idOf(tag);
 
@@ -34,8 +34,8 @@ record VmCreator(VBoxManage vbox, VirtualMachines machines, Site site) {
         String metadata = VirtualMachine.metadataJson(tag, address, VmSettings.storableSettings(site.settings()));
         vbox.runChecked(VBoxCommands.setExtraData(id, VirtualMachine.METADATA, metadata));
         VirtualMachine machine = machines.read(id);
-        NoCloudSeed.Lan lan = settings.machine().lan(address);
-        vbox.runChecked(VBoxCommands.resize(id, settings.machine()));
+        NoCloudSeed.NetworkConfig lan = settings.vmSettings().networkConfig(address);
+        vbox.runChecked(VBoxCommands.resize(id, settings.vmSettings()));
         vbox.runChecked(VBoxCommands.configureHardware(
                 id,
                 settings,
@@ -50,9 +50,9 @@ record VmCreator(VBoxManage vbox, VirtualMachines machines, Site site) {
         vbox.runChecked(VBoxCommands.addStorageController(id));
         vbox.runChecked(VBoxCommands.cloneDisk(baseDisk, machine.disk()));
         vbox.runChecked(
-                VBoxCommands.enlargeDisk(machine.disk(), settings.machine().disk()));
+                VBoxCommands.enlargeDisk(machine.disk(), settings.vmSettings().diskMb()));
         vbox.runChecked(VBoxCommands.attachDisk(id, machine.disk()));
-        String access = new FirstBootConfig(site).prepare(machine, tag, settings, address);
+        String access = new FirstBootConfig(site).writeSeed(machine, tag, settings, address);
         vbox.runChecked(VBoxCommands.attachSeed(id, machine.seed()));
         vbox.runChecked(VBoxCommands.setExtraData(id, VirtualMachine.ACCESS, access));
     }

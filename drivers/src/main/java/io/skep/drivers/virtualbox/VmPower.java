@@ -23,14 +23,14 @@ record VmPower(VBoxManage vbox, Site site) {
     boolean ensureRunning(HostTag tag, VirtualBoxSettings settings) throws RemoteException, InterruptedException {
         VirtualMachine machine = read(tag);
         boolean keyAuthorized = machine.acceptsKey(new LoginKey(site, "virtualbox"));
-        if (!keyAuthorized || !machine.hasSizeOf(settings.machine())) {
+        if (!keyAuthorized || !machine.hasSizeOf(settings.vmSettings())) {
             shutDown(machine);
             if (!keyAuthorized) {
                 String address = machine.privateAddress().orElseThrow();
-                String access = new FirstBootConfig(site).prepare(machine, tag, settings, address);
+                String access = new FirstBootConfig(site).writeSeed(machine, tag, settings, address);
                 vbox.runChecked(VBoxCommands.setExtraData(machine.id(), VirtualMachine.ACCESS, access));
             }
-            vbox.runChecked(VBoxCommands.resize(machine.id(), settings.machine()));
+            vbox.runChecked(VBoxCommands.resize(machine.id(), settings.vmSettings()));
             machine = read(tag);
         }
         if (machine.isRunning()) {

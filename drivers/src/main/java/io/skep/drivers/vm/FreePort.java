@@ -36,7 +36,7 @@ public final class FreePort {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
-        } catch (IOException inUse) {
+        } catch (IOException e) {
             return false;
         }
     }

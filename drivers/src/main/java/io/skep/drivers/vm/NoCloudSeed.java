@@ -11,9 +11,9 @@ import java.util.Optional;
  * @param id the cloud-init instance ID; a new ID makes cloud-init configure the machine again
  * @param hostname the host's name
  * @param userData the user data from {@link CloudInit}
- * @param lan the network interfaces
+ * @param networkConfig the network interfaces
  */
-public record NoCloudSeed(String id, String hostname, String userData, Lan lan) {
+public record NoCloudSeed(String id, String hostname, String userData, NetworkConfig networkConfig) {
 
     /**
      * A machine's two network interfaces, matched by MAC address: one for external traffic with DHCP, and one for
@@ -23,7 +23,7 @@ public record NoCloudSeed(String id, String hostname, String userData, Lan lan) 
      * @param internalMac the internal interface's MAC address
      * @param address the internal address with its prefix length, such as {@code 192.168.94.11/24}
      */
-    public record Lan(String externalMac, String internalMac, String address) {
+    public record NetworkConfig(String externalMac, String internalMac, String address) {
 
         private String config() {
             return """
@@ -46,7 +46,7 @@ public record NoCloudSeed(String id, String hostname, String userData, Lan lan) 
         return new IsoImage("cidata")
                 .addFile("meta-data", "instance-id: " + id + "\nlocal-hostname: " + hostname + "\n")
                 .addFile("user-data", userData)
-                .addFile("network-config", lan.config())
+                .addFile("network-config", networkConfig.config())
                 .toBytes();
     }
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 /**
  * The settings of a virtual machine that boots from a cloud image, common to all hypervisors.
  *
- * @param memory the memory in MB
- * @param disk the disk size in MB
+ * @param memoryMb the memory in MB
+ * @param diskMb the disk size in MB
  * @param subnet the subnet that the topology's hosts share
  * @param address a fixed address in that subnet
  * @param publishedPorts the host's ports to publish on this machine, such as {@code 8080:80} or {@code 53:53/udp}
@@ -22,8 +22,8 @@ import java.util.Optional;
 public record VmSettings(
         CloudImage image,
         long cpus,
-        long memory,
-        long disk,
+        long memoryMb,
+        long diskMb,
         Cidr subnet,
         Optional<String> address,
         List<String> publishedPorts) {
@@ -108,8 +108,8 @@ public record VmSettings(
     }
 
     /** Returns the network interface configuration of a machine with the given address in the subnet. */
-    public NoCloudSeed.Lan lan(String address) {
-        return new NoCloudSeed.Lan(
+    public NoCloudSeed.NetworkConfig networkConfig(String address) {
+        return new NoCloudSeed.NetworkConfig(
                 VmAddresses.mac(1, address), VmAddresses.mac(0, address), address + "/" + subnet.prefixLength());
     }
 

@@ -151,9 +151,9 @@ class HostTypeTest {
     @Test
     void names_a_host_by_its_name_attribute_key_or_label() {
         assertThat(HostType.nameOf(block(ALPHA, "fake", Entries.NONE))).isEqualTo("alpha");
-        assertThat(HostType.nameOf(block(Address.each("host", "w", "charlie"), "fake", Entries.NONE)))
+        assertThat(HostType.nameOf(block(Address.ofKey("host", "w", "charlie"), "fake", Entries.NONE)))
                 .isEqualTo("charlie");
-        assertThat(HostType.nameOf(block(Address.counted("host", "w", 2), "fake", Entries.NONE)))
+        assertThat(HostType.nameOf(block(Address.ofIndex("host", "w", 2), "fake", Entries.NONE)))
                 .isEqualTo("w-2");
         EvaluatedBlock plain = block(ALPHA, "fake", Entries.NONE);
         EvaluatedBlock named = new EvaluatedBlock(

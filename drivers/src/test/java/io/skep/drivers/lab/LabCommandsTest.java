@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LabCommandsTest {
 
     private static final HostTag TAG =
-            new HostTag(new Ownership("shop", "0b1c"), Address.each("host", "worker", "charlie"), "charlie");
+            new HostTag(new Ownership("shop", "0b1c"), Address.ofKey("host", "worker", "charlie"), "charlie");
 
     private static final String LABELS_FORMAT =
             "'{{.ID}}\t{{.Label \"io.skep.topology\"}}\t{{.Label \"io.skep.lineage\"}}\t"

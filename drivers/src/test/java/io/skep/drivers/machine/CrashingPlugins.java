@@ -43,8 +43,8 @@ record CrashingPlugins(Plugins delegate, AtomicInteger remaining) implements Plu
         }
 
         @Override
-        public void load(String config) throws RemoteException {
-            plugin.load(config);
+        public void loadConfig(String config) throws RemoteException {
+            plugin.loadConfig(config);
         }
 
         @Override
@@ -116,18 +116,18 @@ record CrashingPlugins(Plugins delegate, AtomicInteger remaining) implements Plu
         }
 
         @Override
-        public Power power() throws RemoteException {
-            return plugin.power();
+        public PluginMachineState state() throws RemoteException {
+            return plugin.state();
         }
 
         @Override
-        public Login login() throws RemoteException {
-            return plugin.login();
+        public SshAccess sshAccess() throws RemoteException {
+            return plugin.sshAccess();
         }
 
         @Override
-        public Entries process() {
-            return plugin.process();
+        public Entries processIdentity() {
+            return plugin.processIdentity();
         }
 
         @Override

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class FakePlugins implements Plugins {
 
     /** The state of each machine, by ID. */
-    final Map<String, Plugin.Power> machines = new TreeMap<>();
+    final Map<String, Plugin.PluginMachineState> machines = new TreeMap<>();
 
     /** The calls that the plugins received, in order. */
     final List<String> calls = new ArrayList<>();
@@ -40,7 +40,7 @@ final class FakePlugins implements Plugins {
     @Override
     public Plugin start(String name, Consumer<String> progress) {
         FakeProcess plugin = new FakeProcess(Entries.NONE.with("pid", Values.number(++lastId)));
-        processes.put(plugin.process(), plugin);
+        processes.put(plugin.processIdentity(), plugin);
         return plugin;
     }
 
@@ -72,12 +72,12 @@ final class FakePlugins implements Plugins {
         public List<PluginFlag> flags() {
             return List.of(
                     new PluginFlag(
-                            "folder-token", PluginFlag.Kind.STRING, List.of("FOLDER_TOKEN"), Values.text(""), ""),
-                    new PluginFlag("folder-size", PluginFlag.Kind.INT, List.of(), Values.number(512), ""));
+                            "folder-token", PluginFlag.FlagType.STRING, List.of("FOLDER_TOKEN"), Values.text(""), ""),
+                    new PluginFlag("folder-size", PluginFlag.FlagType.INT, List.of(), Values.number(512), ""));
         }
 
         @Override
-        public void load(String text) {
+        public void loadConfig(String text) {
             config = (Entries) JsonDecoder.decode(text);
         }
 
@@ -102,7 +102,7 @@ final class FakePlugins implements Plugins {
         @Override
         public void create(Consumer<String> configListener) throws RemoteException {
             String id = "m" + ++lastId;
-            machines.put(id, Power.RUNNING);
+            machines.put(id, PluginMachineState.RUNNING);
             config = config.with("ID", Values.text(id));
             recordCall("create");
             configListener.accept(config());
@@ -115,19 +115,19 @@ final class FakePlugins implements Plugins {
         @Override
         public void start() throws RemoteException {
             recordCall("start");
-            machines.replace(id(), Power.RUNNING);
+            machines.replace(id(), PluginMachineState.RUNNING);
         }
 
         @Override
         public void stop() throws RemoteException {
             recordCall("stop");
-            machines.replace(id(), Power.STOPPED);
+            machines.replace(id(), PluginMachineState.STOPPED);
         }
 
         @Override
         public void kill() throws RemoteException {
             recordCall("kill");
-            machines.replace(id(), Power.STOPPED);
+            machines.replace(id(), PluginMachineState.STOPPED);
         }
 
         @Override
@@ -137,7 +137,7 @@ final class FakePlugins implements Plugins {
 
         @Override
         public String url() throws RemoteException {
-            return power() == Power.RUNNING ? "tcp://127.0.0.1:2376" : "";
+            return state() == PluginMachineState.RUNNING ? "tcp://127.0.0.1:2376" : "";
         }
 
         @Override
@@ -152,8 +152,8 @@ final class FakePlugins implements Plugins {
         }
 
         @Override
-        public Power power() throws RemoteException {
-            Power power = machines.get(id());
+        public PluginMachineState state() throws RemoteException {
+            PluginMachineState power = machines.get(id());
             if (power == null) {
                 throw new RemoteException("The plugin folder failed: there is no such machine", false);
             }
@@ -161,12 +161,12 @@ final class FakePlugins implements Plugins {
         }
 
         @Override
-        public Login login() {
-            return new Login("127.0.0.1", 2222, "folder", "/key");
+        public SshAccess sshAccess() {
+            return new SshAccess("127.0.0.1", 2222, "folder", "/key");
         }
 
         @Override
-        public Entries process() {
+        public Entries processIdentity() {
             return process;
         }
 

@@ -145,7 +145,7 @@ class MachineDriverTest extends PoweredContract {
     @Test
     void create_starts_a_stopped_machine() throws Exception {
         Found host = create(Map.of());
-        plugins.machines.replaceAll((id, power) -> Plugin.Power.STOPPED);
+        plugins.machines.replaceAll((id, power) -> Plugin.PluginMachineState.STOPPED);
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
                 .map(Found::ready)
                 .contains(false);

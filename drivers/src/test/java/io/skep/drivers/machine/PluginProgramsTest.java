@@ -22,7 +22,7 @@ class PluginProgramsTest {
     }
 
     private void assertStartFails(String name, String... messageParts) {
-        assertThatThrownBy(() -> new PluginPrograms("/nowhere::" + directory).start(name, line -> {}))
+        assertThatThrownBy(() -> new PluginExecutables("/nowhere::" + directory).start(name, line -> {}))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContainingAll(messageParts);
     }
@@ -39,7 +39,7 @@ class PluginProgramsTest {
 
         assertStartFails(
                 "softlayer", "it is not a Docker Machine plugin. Its first line of output is: for softlayer with 42");
-        assertThat(new PluginPrograms("/nowhere::" + directory).isInstalled("linode"))
+        assertThat(new PluginExecutables("/nowhere::" + directory).isInstalled("linode"))
                 .isFalse();
     }
 

@@ -41,7 +41,7 @@ class RealPluginTest extends PoweredContract {
 
     private static final Path PROGRAMS = Path.of(System.getProperty("skep.home"), "target", "plugins");
 
-    private final PluginPrograms programs = new PluginPrograms(PROGRAMS.toString());
+    private final PluginExecutables programs = new PluginExecutables(PROGRAMS.toString());
 
     @BeforeEach
     void create_the_cloud_directory() throws IOException {
@@ -157,13 +157,13 @@ class RealPluginTest extends PoweredContract {
         HostTag tag = sites().tag("alpha");
         driver().create(sites().site(settings()), tag);
         try (Plugin plugin = programs.start("folder", line -> {})) {
-            plugin.load(MachineDirectory.read(machineDirectory(tag)).metadataValue(MachineMetadata.CONFIG));
+            plugin.loadConfig(MachineDirectory.read(machineDirectory(tag)).metadataValue(MachineMetadata.CONFIG));
             plugin.stop();
-            assertThat(plugin.power()).isEqualTo(Plugin.Power.STOPPED);
+            assertThat(plugin.state()).isEqualTo(Plugin.PluginMachineState.STOPPED);
             plugin.restart();
-            assertThat(plugin.power()).isEqualTo(Plugin.Power.RUNNING);
+            assertThat(plugin.state()).isEqualTo(Plugin.PluginMachineState.RUNNING);
             plugin.kill();
-            assertThat(plugin.power()).isEqualTo(Plugin.Power.STOPPED);
+            assertThat(plugin.state()).isEqualTo(Plugin.PluginMachineState.STOPPED);
             assertThat(List.of(plugin.url(), plugin.address())).containsExactly("tcp://127.0.0.1:2376", "127.0.0.1");
         }
     }

@@ -42,32 +42,33 @@ class RpcConnectionTest {
                 .containsExactly(
                         new PluginFlag(
                                 "folder-root",
-                                PluginFlag.Kind.STRING,
+                                PluginFlag.FlagType.STRING,
                                 List.of("FOLDER_ROOT"),
                                 Values.text(""),
                                 "where machines are made"),
                         new PluginFlag(
                                 "folder-token",
-                                PluginFlag.Kind.STRING,
+                                PluginFlag.FlagType.STRING,
                                 List.of("FOLDER_TOKEN"),
                                 Values.text(""),
                                 "a secret"),
                         new PluginFlag(
                                 "folder-fault",
-                                PluginFlag.Kind.STRING,
+                                PluginFlag.FlagType.STRING,
                                 List.of(""),
                                 Values.text("none"),
                                 "what goes wrong: refuse, exit, hang"),
-                        new PluginFlag("folder-size", PluginFlag.Kind.INT, List.of(""), Values.number(512), "a number"),
+                        new PluginFlag(
+                                "folder-size", PluginFlag.FlagType.INT, List.of(""), Values.number(512), "a number"),
                         new PluginFlag(
                                 "folder-tag",
-                                PluginFlag.Kind.STRING_LIST,
+                                PluginFlag.FlagType.STRING_LIST,
                                 List.of(""),
                                 Values.texts(List.of("usual")),
                                 "some words"),
                         new PluginFlag(
                                 "folder-large",
-                                PluginFlag.Kind.BOOL,
+                                PluginFlag.FlagType.BOOL,
                                 List.of(""),
                                 Values.bool(false),
                                 "true or false"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class VBoxCommandsTest {
 
     private static final HostTag TAG =
-            new HostTag(new Ownership("shop", "0b1c"), Address.each("host", "worker", "charlie"), "charlie");
+            new HostTag(new Ownership("shop", "0b1c"), Address.ofKey("host", "worker", "charlie"), "charlie");
     private static final String ID = VBoxCommands.idOf(TAG);
 
     private static VirtualBoxSettings settings(Map<String, Value> settings) {
@@ -29,7 +29,7 @@ class VBoxCommandsTest {
 
     private static String configureHardware(Map<String, Value> settings) {
         VirtualBoxSettings parsed = settings(settings);
-        NoCloudSeed.Lan lan = parsed.machine().lan("192.168.94.11");
+        NoCloudSeed.NetworkConfig lan = parsed.vmSettings().networkConfig("192.168.94.11");
         return VBoxCommands.configureHardware(
                         "ID", parsed, lan, "skep-shop", 22222, Path.of("/vms/shop-charlie/console.log"))
                 .toString();
@@ -103,10 +103,10 @@ class VBoxCommandsTest {
 
     @Test
     void settings_have_defaults_and_are_validated() {
-        VmSettings defaults = settings(Map.of()).machine();
+        VmSettings defaults = settings(Map.of()).vmSettings();
         assertThat(defaults.cpus()).isEqualTo(1);
-        assertThat(defaults.memory()).isEqualTo(1024);
-        assertThat(defaults.disk()).isEqualTo(20480);
+        assertThat(defaults.memoryMb()).isEqualTo(1024);
+        assertThat(defaults.diskMb()).isEqualTo(20480);
         assertThat(defaults.image().source()).endsWith("debian-13-genericcloud-amd64.qcow2");
         assertThat(VirtualBoxSettings.validate(Entries.of(Map.of(
                         "subnet", Values.text("10.0.0.1/24"),

@@ -19,7 +19,7 @@ class NoCloudSeedTest {
             "id-1",
             "alpha",
             "#cloud-config\n" + "# long\n".repeat(1000),
-            new NoCloudSeed.Lan("06:53:c0:a8:5e:0b", "02:53:c0:a8:5e:0b", "192.168.94.11/24"));
+            new NoCloudSeed.NetworkConfig("06:53:c0:a8:5e:0b", "02:53:c0:a8:5e:0b", "192.168.94.11/24"));
 
     /** Returns the files in the root directory of an ISO image. */
     static Map<String, String> files(byte[] image) {

@@ -5,7 +5,7 @@ import io.skep.plans.backends.http.HttpBackendType;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.backends.postgres.PostgresBackendType;
 import io.skep.plans.backends.remote.BackendType;
-import io.skep.plans.backends.remote.BackendType.BackendConfig;
+import io.skep.plans.backends.remote.BackendType.BackendContext;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.backends.remote.RemoteStateStore;
 import io.skep.plans.backends.remote.WorkspaceRegistry;
@@ -35,22 +35,22 @@ public final class Backends {
     /**
      * Creates the state store of a topology: a local one unless the settings name a remote backend.
      *
-     * @param baseConfig the result of {@link #baseConfig}, which has no backend attributes yet
+     * @param baseContext the result of {@link #baseContext}, which has no backend attributes yet
      */
     public static BackendStateStore createStore(
-            StateSettings settings, Path dataDirectory, StateCodec codec, BackendConfig baseConfig) {
+            StateSettings settings, Path dataDirectory, StateCodec codec, BackendContext baseContext) {
         Optional<StateSettings.BackendConfig> block = settings.backend();
         if (block.isEmpty()) {
-            return new LocalStateStore(dataDirectory, codec, baseConfig.pace(), LocalStateStore.LEASE);
+            return new LocalStateStore(dataDirectory, codec, baseContext.clock(), LocalStateStore.LEASE);
         }
         RemoteStateStore store = new RemoteStateStore(
-                createBackend(settings, baseConfig),
+                createBackend(settings, baseContext),
                 codec,
-                baseConfig.pace(),
+                baseContext.clock(),
                 findType(block.get().type()).retainedGenerations(),
                 dataDirectory,
                 settings.workspace(),
-                () -> workspaces(settings, baseConfig).orElseThrow());
+                () -> workspaces(settings, baseContext).orElseThrow());
         if (isKeyedByDirectory(settings)) {
             acceptOnlyExistingState(store, settings);
         }
@@ -61,16 +61,16 @@ public final class Backends {
      * Returns the remote backend's workspace registry. Returns empty for the local backend, whose workspaces are
      * directories.
      */
-    public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, BackendConfig baseConfig) {
+    public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, BackendContext baseContext) {
         return settings.backend()
                 .map(_ -> new WorkspaceRegistry(
-                        createBackend(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), baseConfig)));
+                        createBackend(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), baseContext)));
     }
 
     /** Returns whether a remote backend holds a state for these settings. Needs no encryption key. */
-    public static boolean hasRemoteState(StateSettings settings, BackendConfig baseConfig) {
+    public static boolean hasRemoteState(StateSettings settings, BackendContext baseContext) {
         return !ObjectName.SNAPSHOT
-                .numbersIn(createBackend(settings, baseConfig).names())
+                .numbersIn(createBackend(settings, baseContext).names())
                 .isEmpty();
     }
 
@@ -105,17 +105,17 @@ public final class Backends {
                 + "\" } to the topology, or run: skep state migrate");
     }
 
-    private static Backend createBackend(StateSettings settings, BackendConfig baseConfig) {
+    private static Backend createBackend(StateSettings settings, BackendContext baseContext) {
         StateSettings.BackendConfig block = settings.backend().orElseThrow();
         BackendType type = findType(block.type());
         validateAttributes(type, block.attributes());
-        BackendConfig config = baseConfig.withBlock(block.attributes(), settings.topology(), settings.workspace());
-        return new RemoteBackendAdapter(type.createBackend(config), baseConfig.pace());
+        BackendContext context = baseContext.withBlock(block.attributes(), settings.topology(), settings.workspace());
+        return new RemoteBackendAdapter(type.createBackend(context), baseContext.clock());
     }
 
     private static BackendType findType(String name) {
         return TYPES.stream()
-                .filter(each -> each.name().equals(name))
+                .filter(type -> type.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> {
                     List<String> supported =
@@ -139,7 +139,7 @@ public final class Backends {
             }
         }
         String missing = type.requiredAttributes().stream()
-                .filter(each -> !attributes.containsKey(each))
+                .filter(required -> !attributes.containsKey(required))
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
@@ -148,7 +148,7 @@ public final class Backends {
     }
 
     /** Returns a context with the environment but no backend attributes, for {@link #createStore}. */
-    public static BackendConfig baseConfig(Map<String, String> environment, Path home, Pace pace) {
-        return new BackendConfig(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, pace);
+    public static BackendContext baseContext(Map<String, String> environment, Path home, Pace clock) {
+        return new BackendContext(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, clock);
     }
 }

@@ -31,7 +31,8 @@ public final class FormatTargets {
      * @param original the file's original content, including any byte order mark
      * @param formatted the formatted content, or empty if the file has errors
      */
-    public record Result(SourceFile source, String original, Optional<String> formatted, List<Diagnostic> problems) {}
+    public record FormattedFile(
+            SourceFile source, String original, Optional<String> formatted, List<Diagnostic> problems) {}
 
     private FormatTargets() {}
 
@@ -79,7 +80,7 @@ public final class FormatTargets {
         return file.toString().endsWith(TOPOLOGY_EXTENSION) || file.toString().endsWith(VARIABLES_EXTENSION);
     }
 
-    public static Result format(Path file, String name) {
+    public static FormattedFile format(Path file, String name) {
         try {
             return format(name, UserFiles.readBytes(file));
         } catch (IOException e) {
@@ -88,21 +89,21 @@ public final class FormatTargets {
     }
 
     /** Formats a file that has already been read. */
-    public static Result format(SourceFile source) {
+    public static FormattedFile format(SourceFile source) {
         return format(source, source.text());
     }
 
-    private static Result format(String name, byte[] content) {
+    private static FormattedFile format(String name, byte[] content) {
         String text = decode(name, content);
         return format(new SourceFile(name, text), UserFiles.hasByteOrderMark(content) ? "\uFEFF" + text : text);
     }
 
-    private static Result format(SourceFile source, String original) {
+    private static FormattedFile format(SourceFile source, String original) {
         boolean isJson = source.name().endsWith(VARIABLES_EXTENSION)
                 && source.text().stripLeading().startsWith("{");
         Diagnostics problems = new Diagnostics();
         Optional<String> formatted = isJson ? Optional.of(original) : HclFormatter.format(source, problems);
-        return new Result(source, original, formatted, problems.list());
+        return new FormattedFile(source, original, formatted, problems.list());
     }
 
     public static SourceFile read(InputStream input) {

@@ -29,7 +29,7 @@ public final class TerraformVariableFiles {
         return names.stream()
                 .filter(name -> AUTOMATIC.matcher(name).matches())
                 .filter(name -> inputs.stream()
-                        .noneMatch(each -> each instanceof VariableInput.VarFile(Path file)
+                        .noneMatch(input -> input instanceof VariableInput.VarFile(Path file)
                                 && file.normalize().equals(directory.resolve(name))))
                 .map(name -> Diagnostic.warning(
                                 "Variable file is not loaded", "skep does not load " + name + " automatically.")

@@ -31,14 +31,15 @@ public record KnownHostsFile(List<Line> lines) {
     }
 
     /** One key for one or more hosts. {@code number} is the 1-based line number, and {@code key} is in base64. */
-    public record Line(int number, String hostPatterns, String type, String key, Marker marker) {}
+    public record Line(int number, String hostPatterns, String type, String key, Marker parseMarker) {}
 
     /** Reads a file. One that is missing or not a regular file, such as /dev/null, lists no host. */
     public static KnownHostsFile read(Path file) throws IOException {
         return read(Files.isRegularFile(file) ? UserFiles.readText(file) : "");
     }
 
-    /** Parses the content of a known_hosts file. */ public static KnownHostsFile read(String content) {
+    /** Parses the content of a known_hosts file. */
+    public static KnownHostsFile read(String content) {
         List<Line> lines = new ArrayList<>();
         String[] rawLines = content.split("\n", -1);
         for (int index = 0; index < rawLines.length; index++) {
@@ -63,13 +64,13 @@ public record KnownHostsFile(List<Line> lines) {
         boolean hasMarker = fields.getFirst().startsWith("@");
         List<String> rest = hasMarker ? fields.subList(1, fields.size()) : fields;
         if (rest.size() >= 3 && isBase64(rest.get(2))) {
-            Marker marker = hasMarker ? marker(fields.getFirst()) : Marker.HOST;
+            Marker marker = hasMarker ? parseMarker(fields.getFirst()) : Marker.HOST;
             lines.add(new Line(number, rest.get(0), rest.get(1), rest.get(2), marker));
         }
     }
 
     /** Parses a marker. An unknown marker counts as revoked, so that its key never gets more trust than intended. */
-    private static Marker marker(String field) {
+    private static Marker parseMarker(String field) {
         return field.equals("@cert-authority") ? Marker.AUTHORITY : Marker.REVOKED;
     }
 

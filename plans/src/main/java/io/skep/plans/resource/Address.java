@@ -29,12 +29,12 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /** Returns the address of a {@code for_each} instance. */
-    public static Address each(String kind, String name, String key) {
+    public static Address ofKey(String kind, String name, String key) {
         return of(kind, name).instance(key);
     }
 
     /** Returns the address of a {@code count} instance. */
-    public static Address counted(String kind, String name, int index) {
+    public static Address ofIndex(String kind, String name, int index) {
         return of(kind, name).instance(index);
     }
 
@@ -55,7 +55,7 @@ public record Address(String module, String kind, String name, Optional<String> 
      * Returns a placeholder address that sorts before all addresses of a kind and after those of earlier kinds, for
      * range queries.
      */
-    public static Address before(String kind) {
+    public static Address lowerBound(String kind) {
         return of(kind, "");
     }
 
@@ -63,15 +63,15 @@ public record Address(String module, String kind, String name, Optional<String> 
      * Returns a placeholder address that sorts after all addresses of a kind and before those of later kinds, for range
      * queries. No string sorts between the kind and the kind followed by NUL.
      */
-    public static Address behind(String kind) {
-        return before(kind + '\0');
+    public static Address upperBound(String kind) {
+        return lowerBound(kind + '\0');
     }
 
     /**
      * Returns whether this address is inside the given module, at any depth. A path without a key matches all instances
      * of the module.
      */
-    public boolean isBelow(String path) {
+    public boolean isInModule(String path) {
         return path.startsWith("module.")
                 && (module.equals(path) || module.startsWith(path + ".") || module.startsWith(path + "["));
     }
@@ -88,7 +88,7 @@ public record Address(String module, String kind, String name, Optional<String> 
      * Returns whether {@code other} is this address or is inside the module that it names. At every level, a missing
      * key in this address matches any key.
      */
-    public boolean covers(Address other) {
+    public boolean includes(Address other) {
         List<Address> levels = levels();
         List<Address> others = other.levels();
         return levels.size() <= others.size()
@@ -102,7 +102,7 @@ public record Address(String module, String kind, String name, Optional<String> 
         Stream<Address> modules = MODULE.matcher(module)
                 .results()
                 .map(part -> of("module", part.group(1)).keyed(Optional.ofNullable(part.group(2))));
-        return Stream.concat(modules, Stream.of(in(""))).toList();
+        return Stream.concat(modules, Stream.of(withModule(""))).toList();
     }
 
     /**
@@ -112,17 +112,19 @@ public record Address(String module, String kind, String name, Optional<String> 
      * @return empty if this address is not in {@code fromModule}, or if the move would merge several module instances
      *     into one
      */
-    public Optional<Address> moved(Address fromModule, Address toModule) {
+    public Optional<Address> afterModuleMove(Address fromModule, Address toModule) {
         String from = fromModule.toString();
-        if (!isBelow(from)) {
+        if (!isInModule(from)) {
             return Optional.empty();
         }
         String rest = module.substring(from.length());
-        return rest.startsWith("[") && toModule.key.isPresent() ? Optional.empty() : Optional.of(in(toModule + rest));
+        return rest.startsWith("[") && toModule.key.isPresent()
+                ? Optional.empty()
+                : Optional.of(withModule(toModule + rest));
     }
 
     /** Returns a copy with another module path. */
-    public Address in(String path) {
+    public Address withModule(String path) {
         return new Address(path, kind, name, key);
     }
 
@@ -151,7 +153,7 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /** Returns the key without quotes, such as {@code charlie} or {@code 0}. */
-    public Optional<String> plainKey() {
+    public Optional<String> unquotedKey() {
         return key.map(Address::unquote);
     }
 
@@ -164,17 +166,17 @@ public record Address(String module, String kind, String name, Optional<String> 
      * Returns the address of a deposed instance, such as {@code host.web~1}. The old instance is stored there during a
      * create-before-destroy replacement. Declared names cannot contain a tilde.
      */
-    public Address former(int number) {
+    public Address deposed(int number) {
         return new Address(module, kind, name + "~" + number, key);
     }
 
     /** Returns whether this is the address of a deposed instance. */
-    public boolean isFormer() {
+    public boolean isDeposed() {
         return name.indexOf('~') >= 0;
     }
 
     /** Returns the original address of a deposed instance, or this address if it is not deposed. */
-    public Address current() {
+    public Address withoutDeposedSuffix() {
         int tilde = name.indexOf('~');
         return tilde < 0 ? this : new Address(module, kind, name.substring(0, tilde), key);
     }
@@ -190,8 +192,8 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /** Returns the module names, name and key joined with dashes, such as {@code web-a} or {@code shop-web}. */
-    public String plainName() {
-        return modulePrefix() + name + plainKey().map(rawKey -> "-" + rawKey).orElse("");
+    public String dashedName() {
+        return modulePrefix() + name + unquotedKey().map(rawKey -> "-" + rawKey).orElse("");
     }
 
     private String modulePrefix() {

@@ -30,7 +30,9 @@ final class ConditionValues {
 
     static List<DiagnosticValue> of(Expression condition, ExpressionSession expressions) {
         ConditionValues values = new ConditionValues(expressions);
-        expressions.referencedValues(condition).forEach(each -> values.collected.put(each.expression(), each));
+        expressions
+                .referencedValues(condition)
+                .forEach(reference -> values.collected.put(reference.expression(), reference));
         values.collectOperands(condition);
         return new ArrayList<>(values.collected.values());
     }

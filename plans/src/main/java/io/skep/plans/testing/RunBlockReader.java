@@ -55,17 +55,17 @@ final class RunBlockReader {
                 block.header(),
                 readKeyword(body, "command", List.of("apply", "plan"), "apply").equals("apply"),
                 singleBlock(body, "variables", problems)
-                        .map(each -> attributesOf(each, problems))
+                        .map(element -> attributesOf(element, problems))
                         .orElse(List.of()),
                 singleBlock(body, "plan_options", problems)
                         .map(this::readPlanOptions)
                         .orElse(PlanOptions.DEFAULT),
                 singleBlock(body, "world", problems),
                 body.blocks("assert").stream()
-                        .flatMap(each -> readAssertion(each).stream())
+                        .flatMap(element -> readAssertion(element).stream())
                         .toList(),
                 readList(body, "expect_failures").stream()
-                        .map(each -> new Expectation(literalText(each), each.range()))
+                        .map(element -> new Expectation(literalText(element), element.range()))
                         .toList());
     }
 
@@ -110,7 +110,7 @@ final class RunBlockReader {
     /** Reads an attribute whose value must be one of the allowed keywords, with or without quotes. */
     private String readKeyword(Body body, String name, List<String> allowed, String defaultValue) {
         Optional<AttributeSyntax> attribute = body.attribute(name);
-        String keyword = attribute.map(each -> literalText(each.expression())).orElse(defaultValue);
+        String keyword = attribute.map(found -> literalText(found.expression())).orElse(defaultValue);
         if (attribute.isEmpty() || allowed.contains(keyword)) {
             return keyword;
         }
@@ -151,16 +151,16 @@ final class RunBlockReader {
         List<Block> blocks = body.blocks(type);
         blocks.stream()
                 .skip(1)
-                .forEach(each -> problems.error(
-                        "Duplicate block", "Only one \"" + type + "\" block is allowed.", each.header()));
+                .forEach(duplicate -> problems.error(
+                        "Duplicate block", "Only one \"" + type + "\" block is allowed.", duplicate.header()));
         return blocks.stream().findFirst();
     }
 
     static List<AttributeSyntax> attributesOf(Block block, Diagnostics problems) {
         block.body()
                 .blocks()
-                .forEach(each -> problems.error(
-                        "Unexpected block", "A \"variables\" block can only contain attributes.", each.header()));
+                .forEach(nested -> problems.error(
+                        "Unexpected block", "A \"variables\" block can only contain attributes.", nested.header()));
         return block.body().attributes();
     }
 }

@@ -79,7 +79,8 @@ public final class RunEvaluation {
      * as met.
      */
     public boolean acceptIfExpected(String name) {
-        return markMet(expectations.stream().filter(each -> each.text().equals(name)));
+        return markMet(
+                expectations.stream().filter(expectation -> expectation.text().equals(name)));
     }
 
     /**
@@ -87,7 +88,7 @@ public final class RunEvaluation {
      * the resource, its block, or the host that it belongs to.
      */
     public boolean acceptIfExpected(Address failed) {
-        return markMet(expectations.stream().filter(each -> refersTo(each, failed)));
+        return markMet(expectations.stream().filter(expectation -> refersTo(expectation, failed)));
     }
 
     private boolean markMet(Stream<Expectation> matching) {
@@ -101,7 +102,7 @@ public final class RunEvaluation {
         return parseAddress(expectation)
                 .filter(address -> kindsOf(address.kind())
                         .map(address::as)
-                        .anyMatch(each -> each.equals(resource) || each.equals(resource.block())))
+                        .anyMatch(candidate -> candidate.equals(resource) || candidate.equals(resource.block())))
                 .isPresent();
     }
 
@@ -122,10 +123,10 @@ public final class RunEvaluation {
     /** Fails the run for each expected failure that did not occur. */
     public void failUnmetExpectations() {
         expectations.stream()
-                .filter(each -> !metExpectations.contains(each))
-                .forEach(each -> fail(Diagnostic.error(
+                .filter(expectation -> !metExpectations.contains(expectation))
+                .forEach(expectation -> fail(Diagnostic.error(
                         "Missing expected failure",
-                        each.text() + " was expected to fail in this run, but it did not report an error.",
-                        each.range())));
+                        expectation.text() + " was expected to fail in this run, but it did not report an error.",
+                        expectation.range())));
     }
 }

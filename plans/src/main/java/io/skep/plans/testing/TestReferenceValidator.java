@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Checks that the names used in test files are declared in the topology. */
 public final class TestReferenceValidator {
 
-    private static final Set<String> WITHOUT_INSTANCES = Set.of("var", "check", "policy");
+    private static final Set<String> NON_RESOURCE_PREFIXES = Set.of("var", "check", "policy");
 
     private final TopologyReader reader;
     private final List<Policy> policies;
@@ -39,13 +39,14 @@ public final class TestReferenceValidator {
         List<Diagnostic> errors = new ArrayList<>();
         Collection<String> variables = variableNames();
         Stream.concat(file.variables().stream(), file.runs().stream().flatMap(run -> run.variables().stream()))
-                .filter(each -> !variables.contains(each.name()))
-                .forEach(each -> errors.add(unknownVariable(each, variables)));
+                .filter(reference -> !variables.contains(reference.name()))
+                .forEach(reference -> errors.add(unknownVariable(reference, variables)));
         for (TestRun run : file.runs()) {
             run.expectedFailures().stream()
-                    .filter(each -> WITHOUT_INSTANCES.contains(each.text().split("\\.", 2)[0]))
-                    .filter(each -> !declaredNames().contains(each.text()))
-                    .forEach(each -> errors.add(unknownName(each)));
+                    .filter(reference ->
+                            NON_RESOURCE_PREFIXES.contains(reference.text().split("\\.", 2)[0]))
+                    .filter(reference -> !declaredNames().contains(reference.text()))
+                    .forEach(reference -> errors.add(unknownName(reference)));
         }
         return errors;
     }
@@ -53,11 +54,12 @@ public final class TestReferenceValidator {
     /** Reports each entry of {@code expect_failures} that the topology does not declare. */
     public void validateExpectations(Collection<Expectation> expectations, RunEvaluation evaluation) {
         SortedSet<String> declared = declaredNames();
-        for (Expectation each : expectations) {
-            boolean isDeclared = declared.contains(each.text())
-                    || topology.resources().keySet().stream().anyMatch(address -> evaluation.refersTo(each, address));
+        for (Expectation expectation : expectations) {
+            boolean isDeclared = declared.contains(expectation.text())
+                    || topology.resources().keySet().stream()
+                            .anyMatch(address -> evaluation.refersTo(expectation, address));
             if (!isDeclared) {
-                evaluation.report(unknownName(each));
+                evaluation.report(unknownName(expectation));
             }
         }
     }

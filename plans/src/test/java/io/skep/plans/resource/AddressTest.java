@@ -31,15 +31,16 @@ class AddressTest {
         List.of("engine.a", "config.a", "config.z[3]", "module.m.config.b", "config_network.a", "conf.a")
                 .forEach(text -> all.add(Address.parse(text)));
 
-        assertThat(all.subSet(Address.before("config"), Address.behind("config")))
+        assertThat(all.subSet(Address.lowerBound("config"), Address.upperBound("config")))
                 .hasToString("[config.a, config.z[3], module.m.config.b]");
-        assertThat(all.subSet(Address.before("host"), Address.behind("host"))).isEmpty();
+        assertThat(all.subSet(Address.lowerBound("host"), Address.upperBound("host")))
+                .isEmpty();
     }
 
     @Test
     void instances_of_count_are_ordered_as_numbers() {
         TreeSet<Address> ordered = new TreeSet<>(
-                List.of(Address.counted("host", "w", 10), Address.counted("host", "w", 2), Address.of("engine", "z")));
+                List.of(Address.ofIndex("host", "w", 10), Address.ofIndex("host", "w", 2), Address.of("engine", "z")));
 
         assertThat(ordered).hasToString("[engine.z, host.w[2], host.w[10]]");
     }
@@ -64,7 +65,7 @@ class AddressTest {
 
     @Test
     void an_address_keeps_name_and_key_under_another_kind() {
-        assertThat(Address.each("host", "worker", "a").as("engine")).hasToString("engine.worker[\"a\"]");
+        assertThat(Address.ofKey("host", "worker", "a").as("engine")).hasToString("engine.worker[\"a\"]");
     }
 
     @ParameterizedTest

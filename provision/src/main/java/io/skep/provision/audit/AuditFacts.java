@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * is empty.
  *
  * @param info the running engine's {@code docker info}
- * @param settings the contents of daemon.json
+ * @param daemonJson the contents of daemon.json
  * @param arguments the engine's command-line arguments
  * @param namedPaths paths by logical name, such as {@code dockerd}, {@code docker.service} and {@code root} (the data root)
  * @param files the owner and mode of files, directories and sockets, by path
@@ -35,7 +35,7 @@ import java.util.TreeSet;
  */
 public record AuditFacts(
         Entries info,
-        Entries settings,
+        Entries daemonJson,
         List<String> arguments,
         SortedMap<String, String> namedPaths,
         SortedMap<String, FilePermissions> files,
@@ -122,7 +122,7 @@ public record AuditFacts(
 
     /** Returns an engine setting from daemon.json or from the command line, or empty if it is not set. */
     Optional<String> setting(String key) {
-        return Values.textOf(settings, key)
+        return Values.textOf(daemonJson, key)
                 .or(() -> flagValues("--" + key).stream().findFirst());
     }
 
@@ -132,7 +132,7 @@ public record AuditFacts(
      * @param flag the name of the command-line flag, which is singular for list settings
      */
     boolean isSet(String key, String flag) {
-        boolean inConfigFile = switch (settings.get(key)) {
+        boolean inConfigFile = switch (daemonJson.get(key)) {
             case Value.Nothing _ -> false;
             case Items(List<Value> items) -> !items.isEmpty();
             case Entries inner -> !inner.entries().isEmpty();

@@ -57,12 +57,13 @@ final class DaemonControls {
                     "2.13", "Container logs are sent to a remote system", "log-driver", DaemonControls::checkLogDriver),
             requireSetting(
                     "2.14", "Containers cannot gain new privileges by default", "no-new-privileges", "false", "true"),
-            CisControl.forSetting("2.15", "Containers keep running while the engine restarts", "live-restore", facts -> {
-                boolean enabled = Values.boolOf(facts.info(), "restore").orElse(false);
-                return facts.isInSwarm()
-                        ? ControlResult.notApplicable("swarm nodes do not support live-restore")
-                        : ControlResult.of(enabled, "live-restore is " + (enabled ? "on" : "off"));
-            }),
+            CisControl.forSetting(
+                    "2.15", "Containers keep running while the engine restarts", "live-restore", facts -> {
+                        boolean enabled = Values.boolOf(facts.info(), "restore").orElse(false);
+                        return facts.isInSwarm()
+                                ? ControlResult.notApplicable("swarm nodes do not support live-restore")
+                                : ControlResult.of(enabled, "live-restore is " + (enabled ? "on" : "off"));
+                    }),
             requireSetting("2.16", "The userland proxy is disabled", "userland-proxy", "true", "false"),
             CisControl.forSetting("2.17", "The engine applies a default seccomp profile", "seccomp-profile", facts -> {
                 boolean enabled = hasDefaultSeccompProfile(facts);
@@ -103,7 +104,7 @@ final class DaemonControls {
     private static ControlResult checkTls(AuditFacts facts) {
         // An address without a scheme is a TCP address.
         boolean listensOnTcp =
-                Stream.concat(facts.flagValues("--host").stream(), Values.textsOf(facts.settings(), "hosts").stream())
+                Stream.concat(facts.flagValues("--host").stream(), Values.textsOf(facts.daemonJson(), "hosts").stream())
                                 .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
                         || facts.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
         boolean verifiesClients =
@@ -119,7 +120,7 @@ final class DaemonControls {
 
     private static ControlResult checkBaseSize(AuditFacts facts) {
         boolean changed = Stream.concat(
-                        facts.arguments().stream(), Values.textsOf(facts.settings(), "storage-opts").stream())
+                        facts.arguments().stream(), Values.textsOf(facts.daemonJson(), "storage-opts").stream())
                 .anyMatch(argument -> argument.contains("dm.basesize"));
         return ControlResult.of(!changed, "dm.basesize is " + (changed ? "" : "not ") + "set");
     }

@@ -42,19 +42,19 @@ final class FileControls {
             modeControl("3.24", "/run/containerd/containerd.sock", 0660));
 
     /** A requirement for a file: its wording in the control's title, and the function that checks it. */
-    private record Rule(String description, Function<FilePermissions, ControlResult> evaluator) {}
+    private record FileRequirement(String description, Function<FilePermissions, ControlResult> evaluator) {}
 
     private FileControls() {}
 
-    private static Rule ownedBy(String owner) {
-        return new Rule(
+    private static FileRequirement ownedBy(String owner) {
+        return new FileRequirement(
                 "is owned by " + owner,
                 permissions ->
                         ControlResult.of(permissions.owner().equals(owner), "the owner is " + permissions.owner()));
     }
 
-    private static Rule modeAtMost(int maxMode) {
-        return new Rule(
+    private static FileRequirement modeAtMost(int maxMode) {
+        return new FileRequirement(
                 "has mode " + Integer.toOctalString(maxMode) + " or stricter",
                 permissions -> ControlResult.of(
                         isWithinMode(permissions, maxMode),
@@ -73,22 +73,23 @@ final class FileControls {
         return fileControl(number, name, modeAtMost(maxMode));
     }
 
-    private static CisControl fileControl(String number, String name, Rule rule) {
+    private static CisControl fileControl(String number, String name, FileRequirement requirement) {
         return CisControl.of(
                 number,
-                name + " " + rule.description(),
+                name + " " + requirement.description(),
                 facts -> facts.permissions(name)
-                        .map(rule.evaluator())
+                        .map(requirement.evaluator())
                         .orElse(ControlResult.notApplicable("the file does not exist")));
     }
 
-    private static CisControl tlsFileControl(String number, String fileDescription, String key, Rule rule) {
+    private static CisControl tlsFileControl(
+            String number, String fileDescription, String key, FileRequirement requirement) {
         return CisControl.of(
                 number,
-                "The engine's " + fileDescription + " " + rule.description(),
+                "The engine's " + fileDescription + " " + requirement.description(),
                 facts -> facts.setting(key)
                         .map(path -> facts.permissions(path)
-                                .map(rule.evaluator())
+                                .map(requirement.evaluator())
                                 .orElse(ControlResult.manual("the audit did not inspect " + path)))
                         .orElse(ControlResult.notApplicable("not configured")));
     }

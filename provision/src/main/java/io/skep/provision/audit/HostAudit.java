@@ -11,10 +11,10 @@ import java.util.List;
  *
  * @param entries one result for each control, in benchmark order
  */
-public record HostAudit(List<Entry> entries) {
+public record HostAudit(List<EvaluatedControl> entries) {
 
     /** A control and its result. */
-    public record Entry(CisControl control, ControlResult result) {}
+    public record EvaluatedControl(CisControl control, ControlResult result) {}
 
     /**
      * Evaluates every control. Has no side effects.
@@ -24,7 +24,7 @@ public record HostAudit(List<Entry> entries) {
     public static HostAudit of(AuditFacts facts, Entries engine) {
         Entries desiredSettings = Hardening.daemonSettings(engine);
         return new HostAudit(CisBenchmark.CONTROLS.stream()
-                .map(control -> new Entry(
+                .map(control -> new EvaluatedControl(
                         control, withTopologyHint(control, control.evaluator().apply(facts), facts, desiredSettings)))
                 .toList());
     }
@@ -46,7 +46,7 @@ public record HostAudit(List<Entry> entries) {
         if (result.status() != ControlStatus.FAIL || desired instanceof Value.Nothing) {
             return result;
         }
-        if (desired.equals(facts.settings().get(control.setting()))) {
+        if (desired.equals(facts.daemonJson().get(control.setting()))) {
             return result.withDetail("the topology sets this value");
         }
         // The desired value may fail the control too, so report it without calling it a fix.

@@ -2,7 +2,7 @@ package io.skep.provision.bundle;
 
 import io.skep.plans.failure.UserError;
 import io.skep.provision.archive.ImageArchive;
-import io.skep.provision.bundle.BundlePart.Kind;
+import io.skep.provision.bundle.BundlePart.PartKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,21 +16,21 @@ import java.util.TreeSet;
  * @param file the bundle to write; an existing file is kept until the new one is complete
  * @param images the names of the images to include
  */
-public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) {
+public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String> images) {
 
     /** Selects the engine to include. */
-    public sealed interface Engine {
+    public sealed interface EngineSelection {
         /** No engine, because the hosts already have one. */
-        record None() implements Engine {}
+        record None() implements EngineSelection {}
 
         /** One of Docker's static binary archives. */
-        record Archive(Path file) implements Engine {}
+        record Archive(Path file) implements EngineSelection {}
 
         /** A directory of packages for Debian or Ubuntu. */
-        record Packages(Path directory) implements Engine {}
+        record Packages(Path directory) implements EngineSelection {}
 
         /** Packages downloaded with this machine's apt. */
-        record Fetched() implements Engine {}
+        record DownloadedPackages() implements EngineSelection {}
     }
 
     public BundleBuilder {
@@ -47,14 +47,14 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
                         StagingDirectory.recreate(parentDirectory().resolve(file.getFileName() + ".parts"));
                 BundleWriter writer = new BundleWriter(file)) {
             Architecture architecture = switch (engine) {
-                case Engine.None _ -> new LocalImages(programs).architecture();
-                case Engine.Archive(Path archive) -> {
+                case EngineSelection.None _ -> new LocalImages(programs).architecture();
+                case EngineSelection.Archive(Path archive) -> {
                     Architecture archiveArchitecture = EngineArchive.detectArchitecture(archive);
-                    addPart(writer, programs, Kind.ARCHIVE, String.valueOf(archive.getFileName()), archive);
+                    addPart(writer, programs, PartKind.ARCHIVE, String.valueOf(archive.getFileName()), archive);
                     yield archiveArchitecture;
                 }
-                case Engine.Packages(Path directory) -> addPackages(writer, programs, directory, staging);
-                case Engine.Fetched _ -> {
+                case EngineSelection.Packages(Path directory) -> addPackages(writer, programs, directory, staging);
+                case EngineSelection.DownloadedPackages _ -> {
                     new LocalPackages(programs).download(staging.path());
                     yield addPackages(writer, programs, staging.path(), staging);
                 }
@@ -62,7 +62,7 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
             for (String image : images) {
                 Path imageFile = staging.path().resolve("image.tar");
                 new LocalImages(programs).save(image, architecture, imageFile);
-                addPart(writer, programs, Kind.IMAGE, image, imageFile);
+                addPart(writer, programs, PartKind.IMAGE, image, imageFile);
                 Files.delete(imageFile);
             }
             return writer.finish(architecture);
@@ -76,19 +76,19 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
         PackageDirectory packages = PackageDirectory.scan(directory);
         Path tar = staging.path().resolve("packages.tar");
         packages.writeTar(tar);
-        addPart(writer, programs, Kind.PACKAGES, packages.engine(), tar);
+        addPart(writer, programs, PartKind.PACKAGES, packages.engine(), tar);
         Files.delete(tar);
         return packages.architecture();
     }
 
-    private static void addPart(BundleWriter writer, LocalPrograms programs, Kind kind, String name, Path content)
+    private static void addPart(BundleWriter writer, LocalPrograms programs, PartKind kind, String name, Path content)
             throws IOException {
         programs.progress().accept("packing " + name + ", " + BundlePart.formatMegabytes(Files.size(content)));
         writer.add(
                 kind,
                 name,
                 content,
-                kind == Kind.IMAGE ? ImageArchive.read(content).images() : List.of());
+                kind == PartKind.IMAGE ? ImageArchive.read(content).images() : List.of());
     }
 
     private Path parentDirectory() {

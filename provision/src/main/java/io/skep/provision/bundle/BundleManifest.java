@@ -37,14 +37,14 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
     /** Returns the engine part in whichever form it is packaged, or empty if the bundle contains only images. */
     public Optional<BundlePart> engine() {
         return parts.stream()
-                .filter(part -> part.kind() != BundlePart.Kind.IMAGE)
+                .filter(part -> part.kind() != BundlePart.PartKind.IMAGE)
                 .findFirst();
     }
 
     /** Returns the image parts. */
     public List<BundlePart> images() {
         return parts.stream()
-                .filter(part -> part.kind() == BundlePart.Kind.IMAGE)
+                .filter(part -> part.kind() == BundlePart.PartKind.IMAGE)
                 .toList();
     }
 
@@ -105,7 +105,7 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
             images.add(new Image(tags, "sha256:" + requireDigest(id.replaceFirst("^sha256:", ""))));
         }
         return new BundlePart(
-                Arrays.stream(BundlePart.Kind.values())
+                Arrays.stream(BundlePart.PartKind.values())
                         .filter(candidate -> candidate.key().equals(kind))
                         .findFirst()
                         .orElseThrow(() -> new IOException("it has a part of unknown kind \"" + kind + "\"")),

@@ -13,10 +13,10 @@ import java.util.Locale;
  * @param sha256 the checksum, as 64 hex digits
  * @param images the images that loading this part adds to an engine; empty for an engine part
  */
-public record BundlePart(Kind kind, String name, String path, long size, String sha256, List<Image> images) {
+public record BundlePart(PartKind kind, String name, String path, long size, String sha256, List<Image> images) {
 
     /** The type of a part. */
-    public enum Kind {
+    public enum PartKind {
         /** Docker's static archive of the engine binaries. */
         ARCHIVE,
         /** A tar of {@code .deb} files: the engine's packages for Debian or Ubuntu and all their dependencies. */

@@ -39,9 +39,9 @@ final class BundleWriter implements AutoCloseable {
     }
 
     /** Adds a file. Only images are compressed, because engine archives and packages are compressed already. */
-    void add(BundlePart.Kind kind, String name, Path content, List<Image> images) throws IOException {
+    void add(BundlePart.PartKind kind, String name, Path content, List<Image> images) throws IOException {
         String path = "%s/%d-%s".formatted(kind.key(), parts.size() + 1, name.replaceAll("[^\\w.-]", "_"));
-        zip.setLevel(kind == BundlePart.Kind.IMAGE ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+        zip.setLevel(kind == BundlePart.PartKind.IMAGE ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
         startEntry(path);
         FileDigest digest = FileDigest.copyAndDigest(content, zip);
         zip.closeEntry();

@@ -15,9 +15,9 @@ import java.util.TreeSet;
  * The images that a topology runs. Computed without side effects.
  *
  * @param names the normalized image names
- * @param unknown the resources whose image is not known until apply
+ * @param withUnknownImage the resources whose image is not known until apply
  */
-public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
+public record RequiredImages(SortedSet<String> names, List<Address> withUnknownImage) {
 
     /** The resource kinds that run an image. */
     static final Set<String> KINDS = Set.of("service", "legacy_swarm");
@@ -26,7 +26,7 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
 
     public RequiredImages {
         names = new TreeSet<>(names);
-        unknown = List.copyOf(unknown);
+        withUnknownImage = List.copyOf(withUnknownImage);
     }
 
     /**
@@ -36,23 +36,23 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
      */
     public static RequiredImages of(SortedMap<Address, Resource> resources) {
         TreeSet<String> names = new TreeSet<>();
-        List<Address> unknown = new ArrayList<>();
+        List<Address> withUnknownImage = new ArrayList<>();
         for (Resource resource : resources.values()) {
             boolean runsImage = KINDS.contains(resource.address().kind());
             if (runsImage && resource.spec().get(IMAGE) instanceof Value.Text(String image)) {
                 names.add(requireTag(resource.address() + " (" + resource.location() + ")", image));
             } else if (runsImage) {
-                unknown.add(resource.address());
+                withUnknownImage.add(resource.address());
             }
         }
-        return new RequiredImages(names, unknown);
+        return new RequiredImages(names, withUnknownImage);
     }
 
     /** Returns a copy that also includes the images given with {@code -image}. */
     public RequiredImages withAdditional(List<String> images) {
-        TreeSet<String> all = new TreeSet<>(names);
-        images.forEach(image -> all.add(requireTag("-image", image)));
-        return new RequiredImages(all, unknown);
+        TreeSet<String> allNames = new TreeSet<>(names);
+        images.forEach(image -> allNames.add(requireTag("-image", image)));
+        return new RequiredImages(allNames, withUnknownImage);
     }
 
     private static String requireTag(String referrer, String image) {

@@ -36,8 +36,8 @@ public record LocalFileTree(Path directory) implements FileTree {
             children = files.filter(Files::exists).sorted().toList();
         }
         List<Entry> entries = new ArrayList<>();
-        for (Path each : children) {
-            toEntry(each).ifPresent(entries::add);
+        for (Path child : children) {
+            toEntry(child).ifPresent(entries::add);
         }
         return entries;
     }
@@ -73,8 +73,8 @@ public record LocalFileTree(Path directory) implements FileTree {
 
     private static int toMode(Set<PosixFilePermission> permissions) {
         int mode = 0;
-        for (PosixFilePermission each : PERMISSIONS_HIGH_TO_LOW) {
-            mode = (mode << 1) | (permissions.contains(each) ? 1 : 0);
+        for (PosixFilePermission permission : PERMISSIONS_HIGH_TO_LOW) {
+            mode = (mode << 1) | (permissions.contains(permission) ? 1 : 0);
         }
         return mode;
     }

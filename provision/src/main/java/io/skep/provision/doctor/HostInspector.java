@@ -102,9 +102,10 @@ public final class HostInspector {
      * that interval counts as zero skew.
      */
     private static Duration clockSkew(String output, Instant before, Instant after) {
-        Matcher clock = CLOCK.matcher(output);
-        Optional<Instant> hostTime =
-                clock.find() ? Optional.of(Instant.ofEpochMilli(Long.parseLong(clock.group(1)))) : Optional.empty();
+        Matcher clockLine = CLOCK.matcher(output);
+        Optional<Instant> hostTime = clockLine.find()
+                ? Optional.of(Instant.ofEpochMilli(Long.parseLong(clockLine.group(1))))
+                : Optional.empty();
         if (hostTime.isEmpty()) {
             return Duration.ZERO;
         } else if (hostTime.get().isBefore(before)) {

@@ -47,14 +47,14 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
         AffectedHosts hosts = AffectedHosts.of(plan, context);
         EnginePreflight engines = new EnginePreflight(plan, context);
         Instant start = now.get();
-        SortedSet<Address> inspected = new TreeSet<>(hosts.hostsToCheck());
-        inspected.addAll(hosts.peers(new HostRequirements(plan.desired())));
-        SortedSet<Address> contacted = new TreeSet<>(inspected);
-        contacted.addAll(engines.hosts());
-        contacted.forEach(host -> listener.onEvent(new Event.RefreshStarted(host)));
+        SortedSet<Address> inspectedHosts = new TreeSet<>(hosts.hostsToCheck());
+        inspectedHosts.addAll(hosts.peers(new HostRequirements(plan.desired())));
+        SortedSet<Address> contactedHosts = new TreeSet<>(inspectedHosts);
+        contactedHosts.addAll(engines.hosts());
+        contactedHosts.forEach(host -> listener.onEvent(new Event.RefreshStarted(host)));
         try {
             List<Finding> findings = new ArrayList<>(
-                    hosts.hostsToCheck().isEmpty() ? List.of() : checkHosts(plan, context, hosts, inspected));
+                    hosts.hostsToCheck().isEmpty() ? List.of() : checkHosts(plan, context, hosts, inspectedHosts));
             // Skip the downloads if the plan will be rejected anyway.
             boolean checksEngines = findings.stream().noneMatch(Finding::fatal);
             if (checksEngines) {
@@ -63,16 +63,17 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
             reportAndEnforce(findings, checksEngines ? engines.hosts() : new TreeSet<>());
         } finally {
             Duration elapsed = Duration.between(start, now.get());
-            contacted.forEach(host -> listener.onEvent(new Event.RefreshFinished(host, elapsed)));
+            contactedHosts.forEach(host -> listener.onEvent(new Event.RefreshFinished(host, elapsed)));
         }
     }
 
-    private List<Finding> checkHosts(Plan plan, ReadContext context, AffectedHosts hosts, SortedSet<Address> inspected)
+    private List<Finding> checkHosts(
+            Plan plan, ReadContext context, AffectedHosts hosts, SortedSet<Address> inspectedHosts)
             throws InterruptedException {
         reporter.progress("Running preflight checks on " + formatHosts(hosts.hostsToCheck()));
         HostRequirements requirements = new HostRequirements(plan.desired());
         SortedMap<Address, CheckedHost> checkedHosts =
-                CheckedHost.inspectAll(context, inspected, hosts.firstInstall(), requirements, now);
+                CheckedHost.inspectAll(context, inspectedHosts, hosts.firstInstall(), requirements, now);
         PreflightChecks checks = new PreflightChecks(requirements, hosts, checkedHosts);
         List<Finding> findings = new ArrayList<>(checks.checkEachHost());
         findings.addAll(checks.checkAcrossHosts());
@@ -87,9 +88,9 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
     /**
      * Reports the findings and throws {@link PreflightFailure} if any is fatal.
      *
-     * @param prepared the hosts on which the engine checks may have prepared an installation
+     * @param preparedHosts the hosts on which the engine checks may have prepared an installation
      */
-    private void reportAndEnforce(List<Finding> findings, SortedSet<Address> prepared) {
+    private void reportAndEnforce(List<Finding> findings, SortedSet<Address> preparedHosts) {
         List<Finding> errors = findings.stream().filter(Finding::fatal).toList();
         List<Finding> sorted = new ArrayList<>(
                 findings.stream().filter(finding -> !finding.fatal()).toList());
@@ -100,17 +101,17 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
         if (!errors.isEmpty()) {
             throw new PreflightFailure("Preflight checks failed with "
                     + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. "
-                    + describeSideEffects(prepared)
+                    + describeSideEffects(preparedHosts)
                     + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts."
                     + " To continue anyway, add -skip-preflight.");
         }
     }
 
-    private static String describeSideEffects(SortedSet<Address> prepared) {
-        return prepared.isEmpty()
+    private static String describeSideEffects(SortedSet<Address> preparedHosts) {
+        return preparedHosts.isEmpty()
                 ? "Nothing was changed."
                 : "No step of the plan was run, but the checks may have added a package repository, refreshed package lists and left downloads on "
-                        + formatHosts(prepared) + ".";
+                        + formatHosts(preparedHosts) + ".";
     }
 
     private static String formatHosts(SortedSet<Address> hosts) {

@@ -109,7 +109,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 endpoints, ports, UUID.randomUUID().toString().substring(0, 8))) {
             boolean involvesJoiningHost = joining.contains(result.from()) || joining.contains(result.to());
             if (involvesJoiningHost
-                    && (result.state() != PortProbeResult.State.UNKNOWN || reportedInconclusive.add(result.to()))) {
+                    && (result.state() != PortProbeResult.PortState.UNKNOWN || reportedInconclusive.add(result.to()))) {
                 result.finding().ifPresent(findings::add);
             }
         }

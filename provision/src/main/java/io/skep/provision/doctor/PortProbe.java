@@ -49,7 +49,7 @@ public final class PortProbe {
     }
 
     private static boolean isBlocked(PortProbeResult result) {
-        return result.state() == PortProbeResult.State.BLOCKED;
+        return result.state() == PortProbeResult.PortState.BLOCKED;
     }
 
     private List<PortProbeResult> probe() throws InterruptedException {
@@ -61,7 +61,7 @@ public final class PortProbe {
                     .toList();
             int udpPortCount = (int)
                     ports.stream().filter(port -> port.protocol().equals("udp")).count();
-            threads.add(start(
+            threads.add(startCommand(
                     endpoint,
                     PortScripts.receiver(token, udpPortCount * (endpoints.size() - 1), portNumbers),
                     receiverOutput));
@@ -69,10 +69,10 @@ public final class PortProbe {
                     .filter(other -> !other.equals(endpoint))
                     .flatMap(other -> ports.stream()
                             .filter(port -> other.manager() || !port.managersOnly())
-                            .map(port -> target(other, port)))
+                            .map(port -> probeTarget(other, port)))
                     .toList();
             if (!targets.isEmpty()) {
-                threads.add(start(endpoint, PortScripts.sender(token, endpoint.name(), targets), senderOutput));
+                threads.add(startCommand(endpoint, PortScripts.sender(token, endpoint.name(), targets), senderOutput));
             }
         }
         for (Thread thread : threads) {
@@ -83,7 +83,7 @@ public final class PortProbe {
             for (ProbeEndpoint to : endpoints) {
                 for (SwarmPort port : ports) {
                     if (!from.equals(to) && (to.manager() || !port.managersOnly())) {
-                        results.add(new PortProbeResult(from.name(), to.name(), port, state(from, to, port)));
+                        results.add(new PortProbeResult(from.name(), to.name(), port, portState(from, to, port)));
                     }
                 }
             }
@@ -91,7 +91,7 @@ public final class PortProbe {
         return results;
     }
 
-    private Thread start(ProbeEndpoint endpoint, Command command, Map<String, Set<String>> lines) {
+    private Thread startCommand(ProbeEndpoint endpoint, Command command, Map<String, Set<String>> lines) {
         ReadOnlyConnection host = endpoint.connection();
         return Thread.ofVirtual().name("probe " + endpoint.name()).start(() -> {
             try {
@@ -105,22 +105,22 @@ public final class PortProbe {
         });
     }
 
-    private PortProbeResult.State state(ProbeEndpoint from, ProbeEndpoint to, SwarmPort port) {
+    private PortProbeResult.PortState portState(ProbeEndpoint from, ProbeEndpoint to, SwarmPort port) {
         Set<String> received = receiverOutput.getOrDefault(to.name(), Set.of());
-        boolean connected = senderOutput.getOrDefault(from.name(), Set.of()).contains("open " + target(to, port));
+        boolean connected = senderOutput.getOrDefault(from.name(), Set.of()).contains("open " + probeTarget(to, port));
         boolean arrived = port.protocol().equals("tcp")
                 ? from.localAddresses().stream()
                         .anyMatch(sourceAddress -> received.contains("tcp " + port.number() + " " + sourceAddress))
                 : received.contains("udp " + port.number() + " " + from.name());
         if (arrived || connected) {
-            return PortProbeResult.State.OPEN;
+            return PortProbeResult.PortState.OPEN;
         }
         boolean senderStarted = senderOutput.getOrDefault(from.name(), Set.of()).contains("knocking");
         boolean conclusive =
                 port.protocol().equals("udp") || received.stream().noneMatch(line -> isUnknownSource(line, port));
         return senderStarted && conclusive && received.contains("watching")
-                ? PortProbeResult.State.BLOCKED
-                : PortProbeResult.State.UNKNOWN;
+                ? PortProbeResult.PortState.BLOCKED
+                : PortProbeResult.PortState.UNKNOWN;
     }
 
     /**
@@ -134,7 +134,7 @@ public final class PortProbe {
                         .noneMatch(endpoint -> endpoint.localAddresses().contains(line.substring(prefix.length())));
     }
 
-    private static String target(ProbeEndpoint to, SwarmPort port) {
+    private static String probeTarget(ProbeEndpoint to, SwarmPort port) {
         return port.protocol() + "/" + to.address() + "/" + port.number();
     }
 }

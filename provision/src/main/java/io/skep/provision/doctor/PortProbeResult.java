@@ -3,10 +3,10 @@ package io.skep.provision.doctor;
 import java.util.Optional;
 
 /** The result of probing one port of a host from another host. */
-public record PortProbeResult(String from, String to, SwarmPort port, State state) {
+public record PortProbeResult(String from, String to, SwarmPort port, PortState state) {
 
     /** The outcome of a probe. */
-    public enum State {
+    public enum PortState {
         /** The probe reached the target. */
         OPEN,
         /** The receiver was running, but the probe did not arrive. */

@@ -31,9 +31,9 @@ record PreflightChecks(
     private List<Finding> checkHost(Address host, CheckedHost checked) {
         List<Finding> findings = new ArrayList<>(checked.installProblems());
         requirements.checks().of(checked.name(), checked.inspection()).stream()
-                .filter(each -> isRelevant(host, each))
+                .filter(finding -> isRelevant(host, finding))
                 // Clock skew is only a warning here, because this machine's clock may be the wrong one.
-                .map(each -> each.check().equals("clock") ? each.asWarning() : each)
+                .map(finding -> finding.check().equals("clock") ? finding.asWarning() : finding)
                 .forEach(findings::add);
         return findings;
     }
@@ -63,24 +63,25 @@ record PreflightChecks(
             return List.of();
         }
         List<Finding> findings = new ArrayList<>();
-        referenceHost().ifPresent(other -> findings.addAll(checkClocks(other)));
+        findReferenceHost().ifPresent(reference -> findings.addAll(checkClocks(reference)));
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
         for (Map.Entry<Address, CheckedHost> entry : checkedHosts.entrySet()) {
             inspections.put(entry.getValue().name(), entry.getValue().inspection());
         }
         requirements.checks().compareHosts(inspections).stream()
-                .filter(each -> each.check().equals("mtu"))
+                .filter(finding -> finding.check().equals("mtu"))
                 .forEach(findings::add);
         return findings;
     }
 
     private List<Finding> checkClocks(Address reference) {
         List<Finding> findings = new ArrayList<>();
-        CheckedHost other = checkedHosts.get(reference);
+        CheckedHost referenceHost = checkedHosts.get(reference);
         for (Address host : hosts.joining()) {
             CheckedHost checked = checkedHosts.get(host);
-            if (checked != null && other != null && !host.equals(reference)) {
-                HostChecks.compareClocks(checked.name(), checked.inspection(), other.name(), other.inspection())
+            if (checked != null && referenceHost != null && !host.equals(reference)) {
+                HostChecks.compareClocks(
+                                checked.name(), checked.inspection(), referenceHost.name(), referenceHost.inspection())
                         .ifPresent(findings::add);
             }
         }
@@ -88,12 +89,12 @@ record PreflightChecks(
     }
 
     /** Returns the manager whose clock is the reference, preferring an existing member to a joining host. */
-    private Optional<Address> referenceHost() {
+    private Optional<Address> findReferenceHost() {
         return checkedHosts.entrySet().stream()
                 .map(Map.Entry::getKey)
                 .filter(host -> requirements.isManager(host)
                         && (hosts.members().contains(host) || hosts.joining().contains(host)))
-                .min((first, other) -> Boolean.compare(
-                        !hosts.members().contains(first), !hosts.members().contains(other)));
+                .min((first, second) -> Boolean.compare(
+                        !hosts.members().contains(first), !hosts.members().contains(second)));
     }
 }

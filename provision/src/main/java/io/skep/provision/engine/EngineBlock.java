@@ -12,7 +12,7 @@ import io.skep.plans.text.SourceRange;
 import io.skep.provision.engine.daemon.Hardening;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.engine.spec.KnownBadVersions;
+import io.skep.provision.engine.spec.KnownBadVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,7 +48,9 @@ public final class EngineBlock implements BlockType {
                     new Type.OneOf(List.of("ec", "rsa")),
                     "The type of the engine's key. Default: \"ec\"."),
             optional(
-                    EngineSpec.VALID, new Type.Duration(), "The validity period of new server certificates. Default: \"8760h\"."),
+                    EngineSpec.VALID,
+                    new Type.Duration(),
+                    "The validity period of new server certificates. Default: \"8760h\"."),
             optional(
                     EngineSpec.PEER,
                     new Type.Bool(),
@@ -123,7 +125,9 @@ public final class EngineBlock implements BlockType {
             .withBlock(EngineSpec.TLS, false, false, TLS);
 
     private static final Attribute PROFILE = optional(
-            EngineSpec.PROFILE, new Type.Anything(), "An engine profile (engine.NAME) that provides defaults for unset fields.");
+            EngineSpec.PROFILE,
+            new Type.Anything(),
+            "An engine profile (engine.NAME) that provides defaults for unset fields.");
 
     private static final Attribute RUNNING =
             Attribute.defaulted(EngineSpec.RUNNING, new Type.Bool(), EngineSpec.TRUE, "Whether the engine is running.");
@@ -166,7 +170,7 @@ public final class EngineBlock implements BlockType {
                 .forEach(problem -> block.diagnostics()
                         .error("Invalid engine settings", block.address() + ": " + problem + ".", block.range()));
         SourceRange version = block.sourceRanges().getOrDefault(EngineSpec.VERSION, block.range());
-        KnownBadVersions.warning(block.address(), block.body(), version).ifPresent(block.diagnostics()::add);
+        KnownBadVersion.warning(block.address(), block.body(), version).ifPresent(block.diagnostics()::add);
         return List.of();
     }
 }

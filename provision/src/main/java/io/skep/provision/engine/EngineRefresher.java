@@ -70,9 +70,9 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                 .with(
                         EngineSpec.RESTART_DUE,
                         target.stored().isEmpty() && status.needsRestart() ? EngineSpec.TRUE : Value.NOTHING)
-                .with(EngineSpec.VERSION, version(status))
-                .with(EngineSource.ATTRIBUTE, source(host))
-                .with(EngineSpec.PATCH_LEVEL, patchLevel(host))
+                .with(EngineSpec.VERSION, observedVersion(status))
+                .with(EngineSource.ATTRIBUTE, observedSource(host))
+                .with(EngineSpec.PATCH_LEVEL, observedPatchLevel(host))
                 // A destroy reads on_destroy from the state. Report the stored value, so that a new configured value is
                 // planned as a change.
                 .with(
@@ -80,12 +80,12 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                         target.stored().orElse(Entries.NONE).get(EngineSpec.ON_DESTROY))
                 // These attributes control how skep changes the engine. They cannot be read from the host, so they
                 // never differ.
-                .with(EngineSpec.ON_FAILURE, requested(EngineSpec.ON_FAILURE))
-                .with(EngineSpec.REBOOT, requested(EngineSpec.REBOOT))
-                .with(EngineSource.REPOSITORY, requested(EngineSource.REPOSITORY))
-                .with(EngineSource.SCRIPT.keyword(), requested(EngineSource.SCRIPT.keyword()))
-                .with(EngineSource.ARCHIVE.keyword(), packagedSource(EngineSource.ARCHIVE, host))
-                .with(EngineSource.BUNDLE.keyword(), packagedSource(EngineSource.BUNDLE, host))
+                .with(EngineSpec.ON_FAILURE, requestedValue(EngineSpec.ON_FAILURE))
+                .with(EngineSpec.REBOOT, requestedValue(EngineSpec.REBOOT))
+                .with(EngineSource.REPOSITORY, requestedValue(EngineSource.REPOSITORY))
+                .with(EngineSource.SCRIPT.keyword(), requestedValue(EngineSource.SCRIPT.keyword()))
+                .with(EngineSource.ARCHIVE.keyword(), observedSourceBlock(EngineSource.ARCHIVE, host))
+                .with(EngineSource.BUNDLE.keyword(), observedSourceBlock(EngineSource.BUNDLE, host))
                 .with(EngineSpec.PRELOAD, loadedArchives(host, status))
                 .with(
                         EngineSpec.ROOTLESS,
@@ -116,8 +116,8 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     private Entries withTls(Entries values, ReadOnlyConnection host, EngineFiles files)
             throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(managedAttributes(), host);
-        boolean hasTlsFiles =
-                !files.tls().socket().isEmpty() || !files.tls().certificate().isEmpty();
+        boolean hasTlsFiles = !files.tls().socketDropIn().isEmpty()
+                || !files.tls().certificate().isEmpty();
         return tls.isEmpty() || !hasTlsFiles
                 ? values
                 : values.with(
@@ -127,15 +127,15 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                                         context,
                                         target,
                                         files.tls(),
-                                        DaemonSettings.requiresClientCertificates(files.daemon())));
+                                        DaemonSettings.requiresClientCertificates(files.daemonJson())));
     }
 
     /** Returns the values that the host's files hold for the managed attributes. */
     private Entries observedSettings(EngineFiles files) {
         Entries managed = managedAttributes();
-        return DaemonSettings.observe(files.daemon(), managed)
+        return DaemonSettings.observe(files.daemonJson(), managed)
                 .overlaidWith(ServiceDropIn.parse(
-                        files.dropIn(),
+                        files.environmentFile(),
                         Values.entriesOf(managed, "environment").entries().keySet()));
     }
 
@@ -161,7 +161,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      * Returns the configured or stored version constraint if the engine satisfies it, and otherwise the engine's full
      * version. The value is absent if any version is acceptable.
      */
-    private Value version(EngineStatus status) {
+    private Value observedVersion(EngineStatus status) {
         String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
         Optional<String> desired = requestedSpec().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
         Optional<String> stored = target.stored().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
@@ -178,7 +178,8 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      */
     private Value loadedArchives(ReadOnlyConnection host, EngineStatus status)
             throws RemoteException, InterruptedException {
-        List<String> requestedArchives = requestedSpec().map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
+        List<String> requestedArchives = requestedSpec()
+                .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
                 .orElse(List.of());
         List<String> stored = target.stored()
                 .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
@@ -203,27 +204,27 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      * Returns the source that the engine was installed from. The host is queried only if the spec sets a source other
      * than {@code none}. Otherwise an engine from any source is accepted.
      */
-    private Value source(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+    private Value observedSource(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         Optional<EngineSource> desired = requestedSpec().flatMap(EngineSource::of);
         if (desired.isEmpty() || desired.get() == EngineSource.NONE) {
-            return requested(EngineSource.ATTRIBUTE);
+            return requestedValue(EngineSource.ATTRIBUTE);
         }
-        return Values.text(
-                EngineSources.detectOrigin(host, HostFacts.of(host), requestedSpec().orElse(Entries.NONE))
-                        .map(EngineSource::keyword)
-                        .orElse("elsewhere"));
+        return Values.text(EngineSources.detectOrigin(
+                        host, HostFacts.of(host), requestedSpec().orElse(Entries.NONE))
+                .map(EngineSource::keyword)
+                .orElse("elsewhere"));
     }
 
     /**
      * Returns the configured {@code archive} or {@code bundle} block. If that block should supply the engine but a
      * different engine is installed, the checksum is replaced so that the plan shows a difference.
      */
-    private Value packagedSource(EngineSource source, ReadOnlyConnection host)
+    private Value observedSourceBlock(EngineSource source, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
-        Value requestedBlock = requested(source.keyword());
-        boolean installs =
+        Value requestedBlock = requestedValue(source.keyword());
+        boolean suppliesEngine =
                 requestedSpec().flatMap(EngineSource::of).filter(source::equals).isPresent();
-        if (!(requestedBlock instanceof Entries block) || !installs) {
+        if (!(requestedBlock instanceof Entries block) || !suppliesEngine) {
             return requestedBlock;
         }
         Optional<EngineInstaller> installer =
@@ -234,13 +235,13 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
                 : block.with(EngineSource.SHA256, Values.text("another"));
     }
 
-    private Value patchLevel(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return requested(EngineSpec.PATCH_LEVEL) instanceof Value.Nothing
+    private Value observedPatchLevel(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        return requestedValue(EngineSpec.PATCH_LEVEL) instanceof Value.Nothing
                 ? Value.NOTHING
                 : Values.text(SystemPatches.readLevel(host));
     }
 
-    private Value requested(String name) {
+    private Value requestedValue(String name) {
         return requestedSpec().map(spec -> spec.get(name)).orElse(Value.NOTHING);
     }
 

@@ -39,7 +39,7 @@ public final class EngineSteps {
     private static final String GENERIC_DRIVER = "generic";
 
     /** The parts of an engine that can change, in the order of their steps. */
-    private enum Part {
+    private enum EnginePart {
         BINARIES,
         SETTINGS,
         SYSTEM,
@@ -55,13 +55,13 @@ public final class EngineSteps {
      * @param nodeAddress the swarm node whose steps run after the engine's, or an empty string if there is none
      * @param rollbackVersion the version to reinstall if an upgrade fails, or an empty string if there is none
      */
-    private record Scope(
-            Set<Part> parts,
+    private record ChangeScope(
+            Set<EnginePart> parts,
             boolean firstInstall,
             boolean renewCertificate,
             String nodeAddress,
             String rollbackVersion) {
-        static final Scope NEW = new Scope(Set.of(Part.values()), true, false, "", "");
+        static final ChangeScope NEW = new ChangeScope(Set.of(EnginePart.values()), true, false, "", "");
     }
 
     private EngineSteps() {}
@@ -70,20 +70,20 @@ public final class EngineSteps {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create(Address address, Entries after, boolean _) ->
-                provisionSteps(address, after, observedValues(context, address), Scope.NEW);
+                provisionSteps(address, after, observedValues(context, address), ChangeScope.NEW);
             case Change.Update update ->
-                updateSteps(update, followingNode(context, update.address()), rollbackVersion(context, update));
+                updateSteps(update, dependentNodeAddress(context, update.address()), rollbackVersion(context, update));
             case Change.Delete(Address address, Entries before, String _) -> removalSteps(address, before, context);
             case Change.Replace replace -> {
                 List<Step> steps = new ArrayList<>(removalSteps(replace.address(), replace.before(), context));
-                steps.addAll(provisionSteps(replace.address(), replace.after(), Entries.NONE, Scope.NEW));
+                steps.addAll(provisionSteps(replace.address(), replace.after(), Entries.NONE, ChangeScope.NEW));
                 yield steps;
             }
         };
     }
 
     /** Returns the top-level attribute that a difference belongs to. */
-    public static String attribute(Difference difference) {
+    public static String topLevelAttribute(Difference difference) {
         return difference.path().split("[.\\[]", 2)[0];
     }
 
@@ -93,13 +93,13 @@ public final class EngineSteps {
      */
     private static List<Step> updateSteps(Change.Update update, String nodeAddress, String previousVersion) {
         List<Difference> differences = update.differences();
-        Set<Part> parts = differences.isEmpty()
-                ? EnumSet.allOf(Part.class)
+        Set<EnginePart> parts = differences.isEmpty()
+                ? EnumSet.allOf(EnginePart.class)
                 : differences.stream()
-                        .map(difference -> partOf(attribute(difference)))
-                        .collect(Collectors.toCollection(() -> EnumSet.noneOf(Part.class)));
+                        .map(difference -> partOf(topLevelAttribute(difference)))
+                        .collect(Collectors.toCollection(() -> EnumSet.noneOf(EnginePart.class)));
         if (!previousVersion.isEmpty() && EngineSpec.rollsBack(update.after())) {
-            parts.add(Part.BINARIES); // an interrupted upgrade may still need a rollback
+            parts.add(EnginePart.BINARIES); // an interrupted upgrade may still need a rollback
         }
         boolean renewCertificate =
                 differences.stream().anyMatch(difference -> difference.path().equals("tls.rotation"));
@@ -107,16 +107,16 @@ public final class EngineSteps {
                 update.address(),
                 update.after(),
                 update.before(),
-                new Scope(parts, false, renewCertificate, nodeAddress, previousVersion));
+                new ChangeScope(parts, false, renewCertificate, nodeAddress, previousVersion));
         boolean drained = !nodeAddress.isEmpty()
                 && Values.boolOf(update.before(), EngineSpec.RUNNING).orElse(false)
                 && differences.stream().anyMatch(EngineSteps::requiresRestart);
         return steps.stream()
-                .map(step -> drained && step instanceof ConfigureEngine configure && showsAsDrift(configure)
+                .map(step -> drained && step instanceof ConfigureEngine configure && isRollbackDetectable(configure)
                         ? new ConfigureDrainedEngine(
                                 configure.address(),
                                 configure.spec(),
-                                configure.dropped(),
+                                configure.removedSettings(),
                                 configure.renewCertificate())
                         : step)
                 .toList();
@@ -127,64 +127,64 @@ public final class EngineSteps {
      * successful. A certificate renewal or a removed setting would go unnoticed, so a step with either must fail
      * instead. A removed log option is the exception, because {@code log_opts} is compared as a whole.
      */
-    private static boolean showsAsDrift(ConfigureEngine step) {
+    private static boolean isRollbackDetectable(ConfigureEngine step) {
         return !step.renewCertificate()
-                && step.dropped().entries().keySet().stream()
+                && step.removedSettings().entries().keySet().stream()
                         .allMatch(name ->
                                 name.equals("log_opts") && step.spec().entries().containsKey(name));
     }
 
     /** Returns whether applying this difference restarts a running engine. */
     public static boolean requiresRestart(Difference difference) {
-        return switch (partOf(attribute(difference))) {
+        return switch (partOf(topLevelAttribute(difference))) {
             case BINARIES, SYSTEM -> true;
             case SETTINGS ->
-                !DaemonSettings.isReloadable(Set.of(DaemonSettings.keyOf(attribute(difference))
+                !DaemonSettings.isReloadable(Set.of(DaemonSettings.keyOf(topLevelAttribute(difference))
                         .orElseGet(() -> difference.path().replaceFirst("^options\\[\"(.*)\"]$", "$1"))));
             case IMAGES, USERS, STATE_ONLY -> false;
         };
     }
 
-    private static Part partOf(String attribute) {
+    private static EnginePart partOf(String attribute) {
         if (EngineSpec.INSTALL_ATTRIBUTES.contains(attribute)) {
-            return Part.BINARIES;
+            return EnginePart.BINARIES;
         } else if (attribute.equals(EngineSpec.PATCH_LEVEL)) {
-            return Part.SYSTEM;
+            return EnginePart.SYSTEM;
         } else if (attribute.equals(EngineSpec.ON_DESTROY)) {
-            return Part.STATE_ONLY;
+            return EnginePart.STATE_ONLY;
         } else if (attribute.equals(EngineSpec.PRELOAD)) {
-            return Part.IMAGES;
+            return EnginePart.IMAGES;
         }
-        return attribute.equals(EngineSpec.USERS) ? Part.USERS : Part.SETTINGS;
+        return attribute.equals(EngineSpec.USERS) ? EnginePart.USERS : EnginePart.SETTINGS;
     }
 
-    private static List<Step> provisionSteps(Address address, Entries spec, Entries before, Scope scope) {
-        Set<Part> parts = scope.parts();
+    private static List<Step> provisionSteps(Address address, Entries spec, Entries before, ChangeScope scope) {
+        Set<EnginePart> parts = scope.parts();
         List<Step> steps = new ArrayList<>();
         boolean userChanges = !spec.get(EngineSpec.ROOTLESS).equals(before.get(EngineSpec.ROOTLESS));
-        if (userChanges || (Rootless.isRequested(spec) && parts.contains(Part.BINARIES))) {
+        if (userChanges || (Rootless.isRequested(spec) && parts.contains(EnginePart.BINARIES))) {
             steps.add(new ChangeEngineUser(address, spec));
         }
-        if (parts.contains(Part.BINARIES)) {
+        if (parts.contains(EnginePart.BINARIES)) {
             // After a change of user the engine cannot be tested until it is configured, so it cannot be rolled back
             // either.
             steps.add(
                     new InstallEngine(address, spec, scope.nodeAddress(), userChanges ? "" : scope.rollbackVersion()));
         }
-        if (parts.contains(Part.SETTINGS)) {
+        if (parts.contains(EnginePart.SETTINGS)) {
             steps.add(new ConfigureEngine(
                     address, spec, EngineSpec.removedSettings(before, spec), scope.renewCertificate()));
         }
-        if (parts.contains(Part.SYSTEM) && spec.entries().containsKey(EngineSpec.PATCH_LEVEL)) {
+        if (parts.contains(EnginePart.SYSTEM) && spec.entries().containsKey(EngineSpec.PATCH_LEVEL)) {
             steps.add(new PatchSystem(address, spec, scope.firstInstall()));
         }
-        if (parts.contains(Part.IMAGES)
+        if (parts.contains(EnginePart.IMAGES)
                 && !Values.itemsOf(spec, EngineSpec.PRELOAD).isEmpty()) {
             steps.add(new PreloadImages(address, spec));
         }
         Entries users = Entries.NONE.with(EngineSpec.USERS, spec.get(EngineSpec.USERS));
         Entries previousUsers = Entries.NONE.with(EngineSpec.USERS, before.get(EngineSpec.USERS));
-        if (parts.contains(Part.USERS) && !(users.equals(Entries.NONE) && previousUsers.equals(Entries.NONE))) {
+        if (parts.contains(EnginePart.USERS) && !(users.equals(Entries.NONE) && previousUsers.equals(Entries.NONE))) {
             steps.add(new UpdateDockerGroup(address, users, previousUsers));
         }
         return steps;
@@ -194,7 +194,7 @@ public final class EngineSteps {
      * Returns the address of the swarm node whose steps run after the engine's, or an empty string if there is none.
      * Those steps reactivate the node and report any failure.
      */
-    private static String followingNode(PlanContext context, Address address) {
+    private static String dependentNodeAddress(PlanContext context, Address address) {
         Address node = address.as("node");
         boolean nodeExists = context.change(node) instanceof Change.Update
                 || (context.change(node) instanceof Change.Create create

@@ -22,7 +22,7 @@ import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.engine.spec.KnownBadVersions;
+import io.skep.provision.engine.spec.KnownBadVersion;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
@@ -54,7 +54,7 @@ public final class EngineType implements ResourceType {
      *
      * @param hostAddress the address of the enclosing host
      * @param engineBody the block's body, which conforms to {@link EngineBlock#HOST_BLOCK_SCHEMA}
-     * @param needs the dependencies of the host block; the host itself is added to them
+     * @param dependsOn the dependencies of the host block; the host itself is added to them
      * @param range the source range of the block
      * @param versionRange the source range of the version in the block itself
      * @param diagnostics receives the errors that the schema cannot detect
@@ -62,15 +62,15 @@ public final class EngineType implements ResourceType {
     public static Resource resource(
             Address hostAddress,
             Entries engineBody,
-            SortedSet<Address> needs,
+            SortedSet<Address> dependsOn,
             SourceRange range,
             SourceRange versionRange,
             Diagnostics diagnostics) {
         for (String problem : EngineSpecReader.validate(engineBody)) {
             diagnostics.error("Invalid engine settings", hostAddress + ": " + problem + ".", range);
         }
-        KnownBadVersions.warning(hostAddress, engineBody, versionRange).ifPresent(diagnostics::add);
-        TreeSet<Address> dependencies = new TreeSet<>(needs);
+        KnownBadVersion.warning(hostAddress, engineBody, versionRange).ifPresent(diagnostics::add);
+        TreeSet<Address> dependencies = new TreeSet<>(dependsOn);
         dependencies.add(hostAddress);
         return new Resource(hostAddress.as(KIND), EngineSpecReader.read(engineBody), dependencies, range.toString());
     }
@@ -84,10 +84,11 @@ public final class EngineType implements ResourceType {
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)) {
             return engine;
         }
-        TreeSet<Address> needs = new TreeSet<>(engine.dependencies());
-        needs.add(CertificateAuthority.ADDRESS);
+        TreeSet<Address> dependsOn = new TreeSet<>(engine.dependencies());
+        dependsOn.add(CertificateAuthority.ADDRESS);
         Entries rotatedTls = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, Values.text(rotation.get()));
-        return new Resource(engine.address(), engine.spec().with(EngineSpec.TLS, rotatedTls), needs, engine.location());
+        return new Resource(
+                engine.address(), engine.spec().with(EngineSpec.TLS, rotatedTls), dependsOn, engine.location());
     }
 
     /**
@@ -246,7 +247,7 @@ public final class EngineType implements ResourceType {
     /** Returns whether an update installs different software on the engine's host. */
     public static boolean installsSoftware(Change.Update engine) {
         return engine.differences().stream()
-                .map(EngineSteps::attribute)
+                .map(EngineSteps::topLevelAttribute)
                 .anyMatch(EngineSpec.INSTALL_ATTRIBUTES::contains);
     }
 }

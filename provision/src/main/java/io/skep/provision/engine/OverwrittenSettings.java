@@ -62,7 +62,7 @@ public final class OverwrittenSettings {
     public static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
         List<String> lines = differences.stream()
                 .filter(difference -> !(difference.before() instanceof Value.Nothing)
-                        && !NON_SETTING_ATTRIBUTES.contains(EngineSteps.attribute(difference)))
+                        && !NON_SETTING_ATTRIBUTES.contains(EngineSteps.topLevelAttribute(difference)))
                 .map(difference -> "  " + difference.path() + ": " + format(difference, difference.before()) + " -> "
                         + format(difference, difference.after()))
                 .toList();

@@ -33,7 +33,7 @@ final class DetachedRun {
     private final Shell shell;
     private final DetachedScripts scripts;
     private final Command command;
-    private final LineSplitter output;
+    private final RecordingLineOutputStream output;
 
     DetachedRun(String host, Shell shell, String id, Command command, Consumer<String> lines) {
         if (command.input().isPresent()) {
@@ -43,7 +43,7 @@ final class DetachedRun {
         this.shell = shell;
         this.scripts = new DetachedScripts(id);
         this.command = command;
-        this.output = new LineSplitter(lines);
+        this.output = new RecordingLineOutputStream(lines);
     }
 
     CommandResult runToCompletion() throws RemoteException, InterruptedException {

@@ -28,21 +28,22 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
     /**
      * The result of a command.
      *
-     * @param err its standard error
+     * @param stderr its standard error
      * @param inputFailure the failure that prevented sending all of the input, if any
      * @param startupOutput what the host printed instead of starting the command; empty if the command started
      */
-    record Result(int exit, String err, Optional<IOException> inputFailure, Optional<String> startupOutput) {}
+    record RemoteExecResult(
+            int exitCode, String stderr, Optional<IOException> inputFailure, Optional<String> startupOutput) {}
 
     private static final Duration EXIT_STATUS_TIMEOUT = Duration.ofSeconds(10);
 
     /** Runs the command. A timeout or an interrupt only stops the wait; the command may keep running on the host. */
-    Result run(SessionSlot slot) throws LinkLostException, RemoteException, InterruptedException {
+    RemoteExecResult run(SessionSlot slot) throws LinkLostException, RemoteException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Result result = run(slot, err);
-        return new Result(
-                result.exit,
-                err.toString(StandardCharsets.UTF_8) + result.err,
+        RemoteExecResult result = run(slot, err);
+        return new RemoteExecResult(
+                result.exitCode,
+                err.toString(StandardCharsets.UTF_8) + result.stderr,
                 result.inputFailure,
                 result.startupOutput);
     }
@@ -51,7 +52,8 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
      * Runs the command and streams its standard error to {@code err}. The result's {@code stderr} then holds only the
      * notice of a terminating signal.
      */
-    Result run(SessionSlot slot, OutputStream err) throws LinkLostException, RemoteException, InterruptedException {
+    RemoteExecResult run(SessionSlot slot, OutputStream err)
+            throws LinkLostException, RemoteException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Session.Command command = slot.exec(line);
         StreamPump stdinPump = StreamPump.start(() -> sendInput(command));
@@ -70,7 +72,7 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
         Optional<String> startupOutput = stdout.hasStarted()
                 ? Optional.empty()
                 : Optional.of((stdout.preamble() + "\n" + stderr.preamble()).strip());
-        return new Result(exit.get(), signalMessage(command), stdinPump.failure(), startupOutput);
+        return new RemoteExecResult(exit.get(), signalMessage(command), stdinPump.failure(), startupOutput);
     }
 
     private void sendInput(Session.Command command) throws IOException {

@@ -143,42 +143,44 @@ final class RootShell {
      * Throws unless the {@link #sudoCheckLine} succeeded. Its command cannot fail, so any failure is a rejection by sudo,
      * whatever the message.
      */
-    void checkSudoAccepted(RemoteExec.Result result) throws RemoteException {
-        check(result, "sudo on " + host + " failed for " + user + " with the configured sudo_password");
+    void checkSudoAccepted(RemoteExec.RemoteExecResult result) throws RemoteException {
+        throwIfNotStarted(result, "sudo on " + host + " failed for " + user + " with the configured sudo_password");
     }
 
     /** Throws if the command did not start because sudo, the login shell or a forced command rejected it. */
-    void checkStarted(RemoteExec.Result result) throws RemoteException {
-        check(
+    void checkStarted(RemoteExec.RemoteExecResult result) throws RemoteException {
+        throwIfNotStarted(
                 result,
                 user + " can log in to " + host + " but cannot run commands there (test with `ssh " + user + "@ADDRESS "
                         + (user.equals("root") ? "" : "sudo ") + "true`). The host responded");
     }
 
-    private void check(RemoteExec.Result result, String failure) throws RemoteException {
+    private void throwIfNotStarted(RemoteExec.RemoteExecResult result, String failure) throws RemoteException {
         if (result.startupOutput().isEmpty()) {
             return;
         }
         String output = result.startupOutput().get();
-        int exit = result.exit();
-        Optional<String> sudoError = user.equals("root") ? Optional.empty() : describeSudoError(exit, output);
+        int exitCode = result.exitCode();
+        Optional<String> sudoError = user.equals("root") ? Optional.empty() : describeSudoError(exitCode, output);
         if (sudoError.isPresent()) {
             throw new RemoteException(sudoError.get(), false);
         }
         // Forced commands in cloud images print advice and exit with 142, so the status alone does not indicate a
         // signal.
-        if (!result.err().isEmpty() || (output.isEmpty() && exit > SIGNAL_EXIT_BASE && exit <= MAX_SIGNAL_EXIT)) {
+        if (!result.stderr().isEmpty()
+                || (output.isEmpty() && exitCode > SIGNAL_EXIT_BASE && exitCode <= MAX_SIGNAL_EXIT)) {
             throw new RemoteException(
                     "a signal terminated the session on " + host + " before the command started", true);
         }
-        throw new RemoteException(failure + ": " + (output.isEmpty() ? "exit status " + exit : output), false);
+        throw new RemoteException(failure + ": " + (output.isEmpty() ? "exit status " + exitCode : output), false);
     }
 
-    private Optional<String> describeSudoError(int exit, String output) {
+    private Optional<String> describeSudoError(int exitCode, String output) {
         String userOnHost = user + " on " + host;
         String sudoersHint =
                 "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
-        if (exit == 127 && output.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
+        if (exitCode == 127
+                && output.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
             return Optional.of(userOnHost
                     + " is not root, and sudo is not installed. Install sudo on the host, or log in as root");
         }

@@ -62,7 +62,7 @@ final class SocketDialer {
             try {
                 UnixSocketChannel channel = new UnixSocketChannel(link.client().getConnection(), socketPath);
                 channel.open();
-                return new OpenStream(
+                return new SimpleRemoteStream(
                         new ChannelInput(channel.getInputStream()), channel.getOutputStream(), channel::close);
             } catch (OpenFailException e) {
                 throw e;
@@ -78,7 +78,7 @@ final class SocketDialer {
     private void checkSocketExists(String socketPath) throws RemoteException, InterruptedException {
         String test = "test -S " + Command.quoteAll(List.of(socketPath));
         try (SessionSlot slot = sessions.openForCommand()) {
-            RemoteExec.Result result = new RemoteExec(
+            RemoteExec.RemoteExecResult result = new RemoteExec(
                             host,
                             test,
                             shell.commandLine(test),
@@ -87,7 +87,7 @@ final class SocketDialer {
                             CHECK_TIMEOUT)
                     .run(slot);
             shell.checkStarted(result);
-            if (result.exit() != 0) {
+            if (result.exitCode() != 0) {
                 throw new RemoteException(
                         "socket " + socketPath + " does not exist on " + host
                                 + ". Run `systemctl status docker` on the host to check that Docker Engine is running",
@@ -108,7 +108,7 @@ final class SocketDialer {
             OutputStream out = command.getOutputStream();
             out.write(shell.inputPrefix());
             out.flush();
-            return new OpenStream(in, out, slot::close);
+            return new SimpleRemoteStream(in, out, slot::close);
         } catch (IOException e) {
             slot.close();
             throw new RemoteException("the connection to " + host + " was lost", true, e);

@@ -87,7 +87,7 @@ final class SshConnection implements Connection {
         }
     }
 
-    private void checkSudoResult(RemoteExec.Result result) throws RemoteException {
+    private void checkSudoResult(RemoteExec.RemoteExecResult result) throws RemoteException {
         try {
             shell.checkSudoAccepted(result);
         } catch (RemoteException e) {
@@ -110,14 +110,14 @@ final class SshConnection implements Connection {
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
         byte[] input = command.input().orElse(new byte[0]);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        RemoteExec.Result result = exec(
+        RemoteExec.RemoteExecResult result = exec(
                 command.line(),
                 LocalEngine.SELECT_SCRIPT + "\n" + command.line(),
                 () -> new ByteArrayInputStream(input),
                 out,
                 command.timeout(),
                 command.mutates() ? 1 : MAX_ATTEMPTS);
-        return new CommandResult(result.exit(), out.toString(StandardCharsets.UTF_8), result.err());
+        return new CommandResult(result.exitCode(), out.toString(StandardCharsets.UTF_8), result.stderr());
     }
 
     @Override
@@ -129,13 +129,13 @@ final class SshConnection implements Connection {
         try (SessionSlot slot = sessions.openForCommand();
                 LineOutputStream stdout = new LineOutputStream(out);
                 LineOutputStream stderr = new LineOutputStream(err)) {
-            RemoteExec.Result result =
+            RemoteExec.RemoteExecResult result =
                     new RemoteExec(host, command.line(), line, input, stdout, command.timeout()).run(slot, stderr);
             shell.checkStarted(result);
-            if (!result.err().isEmpty()) {
-                err.accept(result.err());
+            if (!result.stderr().isEmpty()) {
+                err.accept(result.stderr());
             }
-            return result.exit();
+            return result.exitCode();
         } catch (LinkLostException e) {
             throw connectionLost(command.line(), e);
         }
@@ -193,16 +193,16 @@ final class SshConnection implements Connection {
         Duration timeout = DEFAULT_TIMEOUT.plusSeconds(size / MIN_BYTES_PER_SECOND);
         String script = FileScripts.write(path, mode, size);
         for (int attempt = 1; ; attempt++) {
-            RemoteExec.Result result =
+            RemoteExec.RemoteExecResult result =
                     exec("write " + path, script, content, new ByteArrayOutputStream(), timeout, MAX_ATTEMPTS);
             // A truncated upload has not replaced the file, so it is safe to retry.
-            if (result.exit() != FileScripts.EXIT_TRUNCATED || attempt >= MAX_ATTEMPTS) {
+            if (result.exitCode() != FileScripts.EXIT_TRUNCATED || attempt >= MAX_ATTEMPTS) {
                 String reason = result.inputFailure()
                         .map(cause -> ": " + cause.getMessage())
                         .orElse("");
                 requireSuccess(
                         "cannot write " + path,
-                        new CommandResult(result.exit(), "", result.err().strip() + reason));
+                        new CommandResult(result.exitCode(), "", result.stderr().strip() + reason));
                 return;
             }
         }
@@ -212,18 +212,19 @@ final class SshConnection implements Connection {
     private CommandResult runScript(String displayName, String script, OutputStream out, Duration timeout)
             throws RemoteException, InterruptedException {
         int maxAttempts = out instanceof ByteArrayOutputStream ? MAX_ATTEMPTS : 1;
-        RemoteExec.Result result = exec(displayName, script, InputStream::nullInputStream, out, timeout, maxAttempts);
-        return new CommandResult(result.exit(), "", result.err());
+        RemoteExec.RemoteExecResult result =
+                exec(displayName, script, InputStream::nullInputStream, out, timeout, maxAttempts);
+        return new CommandResult(result.exitCode(), "", result.stderr());
     }
 
-    private RemoteExec.Result exec(
+    private RemoteExec.RemoteExecResult exec(
             String displayName, String script, InputSource input, OutputStream out, Duration timeout, int maxAttempts)
             throws RemoteException, InterruptedException {
         String line = shell.commandLine(script);
         for (int attempt = 1; ; attempt++) {
             try (SessionSlot slot = sessions.openForCommand();
                     InputStream in = input.open()) {
-                RemoteExec.Result result =
+                RemoteExec.RemoteExecResult result =
                         new RemoteExec(host, displayName, line, shell.prefixInput(in), out, timeout).run(slot);
                 shell.checkStarted(result);
                 return result;

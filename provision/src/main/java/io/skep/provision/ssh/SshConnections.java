@@ -28,12 +28,12 @@ import net.schmizz.sshj.Config;
  */
 public final class SshConnections implements AutoCloseable {
 
-    private record Key(String host, Endpoint endpoint) {}
+    private record ConnectionKey(String host, Endpoint endpoint) {}
 
     private record CachedConnection(SshConnection connection, ConnectionPool pool) {}
 
     private final LoginMethods.UserKeys userKeys;
-    private final Map<Key, CachedConnection> cache = new ConcurrentHashMap<>();
+    private final Map<ConnectionKey, CachedConnection> cache = new ConcurrentHashMap<>();
 
     /** Creates an instance that takes keys from files or from the agent at {@code agentSocket}. */
     public SshConnections(Optional<Path> agentSocket) {
@@ -71,7 +71,7 @@ public final class SshConnections implements AutoCloseable {
     /** Returns an open connection to a host, and passes the reason to {@code onWait} while the host is unreachable. */
     public Connection connect(String host, Endpoint endpoint, Duration timeout, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        CachedConnection cached = cache.computeIfAbsent(new Key(host, endpoint), this::createConnection);
+        CachedConnection cached = cache.computeIfAbsent(new ConnectionKey(host, endpoint), this::createConnection);
         try {
             cached.connection.open(timeout, onWait);
         } catch (RemoteException failure) {
@@ -83,7 +83,7 @@ public final class SshConnections implements AutoCloseable {
     /** Opens an SFTP session on the host's shared connection. The caller must close it. */
     public HostFiles files(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        SshLink link = cache.computeIfAbsent(new Key(host, endpoint), this::createConnection)
+        SshLink link = cache.computeIfAbsent(new ConnectionKey(host, endpoint), this::createConnection)
                 .pool
                 .commandLink(timeout);
         link.slots().acquire();
@@ -113,7 +113,7 @@ public final class SshConnections implements AutoCloseable {
                 : new RemoteException(message, false, failure);
     }
 
-    private CachedConnection createConnection(Key key) {
+    private CachedConnection createConnection(ConnectionKey key) {
         JumpTunnel tunnel = new JumpTunnel(key.host, key.endpoint, this::poolFor);
         SshConnector connector = new SshConnector(tunnel, algorithms(key.endpoint), userKeys);
         ConnectionPool pool = new ConnectionPool(connector);
@@ -122,7 +122,7 @@ public final class SshConnections implements AutoCloseable {
 
     /** Returns the pool of a jump host. A jump host that is a host of the topology shares that host's connection. */
     private ConnectionPool poolFor(Jump.Machine jump) {
-        return cache.computeIfAbsent(new Key(jump.name(), jump.endpoint()), this::createConnection).pool;
+        return cache.computeIfAbsent(new ConnectionKey(jump.name(), jump.endpoint()), this::createConnection).pool;
     }
 
     private static Config algorithms(Endpoint endpoint) {

@@ -150,7 +150,7 @@ public record CertificateAuthority(
     }
 
     /** Returns whether there are previous CAs whose overlap period has ended. */
-    boolean isOverlapOver(Duration overlap, Instant now) {
+    boolean hasOverlapEnded(Duration overlap, Instant now) {
         return !previous.isEmpty() && !now.isBefore(since.plus(overlap));
     }
 
@@ -162,12 +162,12 @@ public record CertificateAuthority(
     /**
      * Returns the CA that results from rotating to {@code next}.
      *
-     * @param overlap whether the existing CA certificates remain trusted
+     * @param keepTrusting whether the existing CA certificates remain trusted
      */
-    CertificateAuthority rotateTo(CaCertificate next, boolean overlap, Instant now, String newRotation) {
+    CertificateAuthority rotateTo(CaCertificate next, boolean keepTrusting, Instant now, String newRotation) {
         List<CaCertificate> trusted = new ArrayList<>(previous);
         trusted.add(root);
-        return new CertificateAuthority(next, overlap ? trusted : List.of(), now, newRotation, serial(root));
+        return new CertificateAuthority(next, keepTrusting ? trusted : List.of(), now, newRotation, serial(root));
     }
 
     /** Returns the resource's outputs, which contain no secrets. */

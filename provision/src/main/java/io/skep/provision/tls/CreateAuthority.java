@@ -68,7 +68,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
                                 existing.rotation(),
                                 existing.predecessorSerial())
                         : existing;
-        return current.isOverlapOver(overlap, context.now()) ? current.withoutPrevious() : current;
+        return current.hasOverlapEnded(overlap, context.now()) ? current.withoutPrevious() : current;
     }
 
     private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, Entries desired) {

@@ -47,7 +47,7 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
         Optional<String> validityProblem = AuthoritySpec.customCa(configured).isPresent()
                 ? Optional.empty()
                 : Validity.renewalReason(authority.root().certificate(), now);
-        return validityProblem.orElseGet(() -> authority.isOverlapOver(AuthoritySpec.overlap(configured), now)
+        return validityProblem.orElseGet(() -> authority.hasOverlapEnded(AuthoritySpec.overlap(configured), now)
                 ? OVERLAP_ENDED.text()
                 : CertificateCheck.VALID);
     }

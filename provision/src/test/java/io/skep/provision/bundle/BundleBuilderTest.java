@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.UserError;
-import io.skep.provision.bundle.BundleBuilder.Engine;
+import io.skep.provision.bundle.BundleBuilder.EngineSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,8 @@ class BundleBuilderTest {
         FakePrograms.writeEngineArchive(directory.resolve("docker-28.5.2.tgz"));
         fakePrograms.withoutImage("web:2");
 
-        BundleManifest manifest = build(new Engine.Archive(directory.resolve("docker-28.5.2.tgz")), "redis:7", "web:2");
+        BundleManifest manifest =
+                build(new EngineSelection.Archive(directory.resolve("docker-28.5.2.tgz")), "redis:7", "web:2");
 
         assertThat(manifest.architecture()).isEqualTo(Architecture.AMD64);
         assertThat(manifest.parts())
@@ -56,20 +57,20 @@ class BundleBuilderTest {
 
     @Test
     void produces_the_same_bytes_for_the_same_parts() throws Exception {
-        build(new Engine.Fetched(), "redis:7");
+        build(new EngineSelection.DownloadedPackages(), "redis:7");
         byte[] first = Files.readAllBytes(directory.resolve("site.skepbundle"));
 
-        build(new Engine.Fetched(), "redis:7");
+        build(new EngineSelection.DownloadedPackages(), "redis:7");
 
         assertThat(Files.readAllBytes(directory.resolve("site.skepbundle"))).isEqualTo(first);
     }
 
     @Test
     void downloads_all_dependencies_even_if_they_are_installed_locally() throws Exception {
-        BundleManifest manifest = build(new Engine.Fetched());
+        BundleManifest manifest = build(new EngineSelection.DownloadedPackages());
 
         assertThat(manifest.engine()).hasValueSatisfying(part -> {
-            assertThat(part.kind()).isEqualTo(BundlePart.Kind.PACKAGES);
+            assertThat(part.kind()).isEqualTo(BundlePart.PartKind.PACKAGES);
             assertThat(part.name()).isEqualTo("docker.io 20.10.24+dfsg1-1");
         });
         assertThat(fakePrograms.commandLines())
@@ -86,7 +87,7 @@ class BundleBuilderTest {
         Files.writeString(leftovers.resolve("docker.io_19.03.0-1_amd64.deb"), "of a killed run");
         Files.writeString(directory.resolve("site.skepbundle.part"), "half a bundle");
 
-        BundleManifest manifest = build(new Engine.Fetched());
+        BundleManifest manifest = build(new EngineSelection.DownloadedPackages());
 
         assertThat(manifest.engine().map(BundlePart::name)).hasValue("docker.io 20.10.24+dfsg1-1");
         assertThat(listFiles()).containsExactly("site.skepbundle");
@@ -98,7 +99,7 @@ class BundleBuilderTest {
         Files.write(packages.resolve("docker.io_1_amd64.deb"), new byte[200_000]);
         Files.createSymbolicLink(directory.resolve("site.skepbundle.part"), Path.of("/dev/full"));
 
-        assertThatThrownBy(() -> build(new Engine.Packages(packages)))
+        assertThatThrownBy(() -> build(new EngineSelection.Packages(packages)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("No space left on device");
 
@@ -110,7 +111,7 @@ class BundleBuilderTest {
         Files.writeString(directory.resolve("site.skepbundle"), "before");
         FakePrograms.writeEngineArchive(directory.resolve("docker.tgz"), 183);
 
-        assertThatThrownBy(() -> build(new Engine.Archive(directory.resolve("docker.tgz")), "redis:7"))
+        assertThatThrownBy(() -> build(new EngineSelection.Archive(directory.resolve("docker.tgz")), "redis:7"))
                 .isInstanceOf(UserError.class)
                 .hasMessage("The local image redis:7 is for linux/amd64, but the bundle is for linux/arm64."
                         + " Pull the right image first: docker pull --platform linux/arm64 redis:7");
@@ -123,15 +124,15 @@ class BundleBuilderTest {
     void rejects_an_invalid_engine_archive_or_package_directory() throws Exception {
         Files.writeString(directory.resolve("docker.tgz"), "no archive");
 
-        assertThatThrownBy(() -> build(new Engine.Archive(directory.resolve("docker.tgz"))))
+        assertThatThrownBy(() -> build(new EngineSelection.Archive(directory.resolve("docker.tgz"))))
                 .hasMessageEndingWith("site.skepbundle: " + directory.resolve("docker.tgz") + " is not a gzip archive");
-        assertThatThrownBy(() -> build(new Engine.Packages(directory)))
+        assertThatThrownBy(() -> build(new EngineSelection.Packages(directory)))
                 .hasMessageEndingWith(directory + " contains no docker.io_*.deb or docker-ce_*.deb package");
-        assertThatThrownBy(() -> build(new Engine.Packages(directory.resolve("none"))))
+        assertThatThrownBy(() -> build(new EngineSelection.Packages(directory.resolve("none"))))
                 .hasMessageEndingWith("directory " + directory.resolve("none") + " does not exist");
         FakePrograms.writePackages(directory);
         Files.writeString(directory.resolve("docker-ce_5%3a28.5.2-1_amd64.deb"), "another engine");
-        assertThatThrownBy(() -> build(new Engine.Packages(directory)))
+        assertThatThrownBy(() -> build(new EngineSelection.Packages(directory)))
                 .hasMessageContaining(
                         "more than one engine package: docker-ce_5%3a28.5.2-1_amd64.deb and docker.io_20.10.24+dfsg1-1_amd64.deb;");
     }
@@ -143,11 +144,11 @@ class BundleBuilderTest {
         byte[] content = Files.readAllBytes(archive);
         Files.write(archive, Arrays.copyOf(content, content.length / 2));
 
-        assertThatThrownBy(() -> build(new Engine.Archive(archive)))
+        assertThatThrownBy(() -> build(new EngineSelection.Archive(archive)))
                 .hasMessageEndingWith(archive + " is truncated; download it again");
     }
 
-    private BundleManifest build(Engine engine, String... images) throws InterruptedException {
+    private BundleManifest build(EngineSelection engine, String... images) throws InterruptedException {
         return new BundleBuilder(directory.resolve("site.skepbundle"), engine, new TreeSet<>(List.of(images)))
                 .build(fakePrograms.programs());
     }

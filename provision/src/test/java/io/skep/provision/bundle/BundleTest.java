@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.provision.archive.ImageArchive;
-import io.skep.provision.bundle.BundleBuilder.Engine;
+import io.skep.provision.bundle.BundleBuilder.EngineSelection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +29,10 @@ class BundleTest {
     void createBundle() throws Exception {
         file = directory.resolve("site.skepbundle");
         FakePrograms.writeEngineArchive(directory.resolve("docker.tgz"));
-        new BundleBuilder(file, new Engine.Archive(directory.resolve("docker.tgz")), new TreeSet<>(List.of("redis:7")))
+        new BundleBuilder(
+                        file,
+                        new EngineSelection.Archive(directory.resolve("docker.tgz")),
+                        new TreeSet<>(List.of("redis:7")))
                 .build(new FakePrograms().programs());
     }
 

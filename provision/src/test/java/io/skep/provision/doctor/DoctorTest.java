@@ -173,7 +173,7 @@ class DoctorTest {
                 List.of(new SwarmPort("tcp", 2377, true)),
                 "word");
 
-        assertThat(results).extracting(PortProbeResult::state).containsExactly(PortProbeResult.State.UNKNOWN);
+        assertThat(results).extracting(PortProbeResult::state).containsExactly(PortProbeResult.PortState.UNKNOWN);
     }
 
     @Test
@@ -186,7 +186,7 @@ class DoctorTest {
                 List.of(new SwarmPort("udp", 4789, false)),
                 "word");
 
-        assertThat(results).extracting(PortProbeResult::state).containsOnly(PortProbeResult.State.UNKNOWN);
+        assertThat(results).extracting(PortProbeResult::state).containsOnly(PortProbeResult.PortState.UNKNOWN);
     }
 
     @Test

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EngineTypeTest {
 
-    private static final Address ENGINE = Address.each("engine", "worker", "delta");
-    private static final Address HOST = Address.each("host", "worker", "delta");
+    private static final Address ENGINE = Address.ofKey("engine", "worker", "delta");
+    private static final Address HOST = Address.ofKey("host", "worker", "delta");
     private static final Entries SPEC = Entries.of(Map.of(
             "version", Values.text("20.10"),
             "labels", Values.textEntries(Map.of("size", "small")),

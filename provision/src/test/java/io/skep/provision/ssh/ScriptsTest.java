@@ -45,11 +45,11 @@ class ScriptsTest {
 
         assertThatThrownBy(() -> shell.checkStarted(notStarted(err)))
                 .hasMessageContaining("guest on alpha may not become root");
-        shell.checkStarted(new RemoteExec.Result(1, err, Optional.empty(), Optional.empty()));
+        shell.checkStarted(new RemoteExec.RemoteExecResult(1, err, Optional.empty(), Optional.empty()));
     }
 
-    private static RemoteExec.Result notStarted(String output) {
-        return new RemoteExec.Result(1, "", Optional.empty(), Optional.of(output));
+    private static RemoteExec.RemoteExecResult notStarted(String output) {
+        return new RemoteExec.RemoteExecResult(1, "", Optional.empty(), Optional.of(output));
     }
 
     @Test
@@ -126,7 +126,7 @@ class ScriptsTest {
     @Test
     void emits_complete_lines_and_counts_bytes() {
         List<String> lines = new ArrayList<>();
-        try (LineSplitter splitter = new LineSplitter(lines::add)) {
+        try (RecordingLineOutputStream splitter = new RecordingLineOutputStream(lines::add)) {
             splitter.write("one\r\ntw\u00f6".getBytes(java.nio.charset.StandardCharsets.UTF_8));
             assertThat(lines).containsExactly("one");
             assertThat(splitter.byteCount()).isEqualTo(9);

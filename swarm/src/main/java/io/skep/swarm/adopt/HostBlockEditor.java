@@ -90,10 +90,11 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
                 StringBuilder addition =
                         new StringBuilder(host.body().blocks("engine").isEmpty() ? "\nengine {}\n" : "");
                 blocks.stream()
-                        .filter(each -> host.body().blocks(blockType(each)).isEmpty())
-                        .forEach(each -> addition.append('\n')
-                                .append(blockType(each))
-                                .append(WRITER.bodyWithBraces(each.schema(), each.body())));
+                        .filter(nestedBlock ->
+                                host.body().blocks(blockType(nestedBlock)).isEmpty())
+                        .forEach(nestedBlock -> addition.append('\n')
+                                .append(blockType(nestedBlock))
+                                .append(WRITER.bodyWithBraces(nestedBlock.schema(), nestedBlock.body())));
                 int brace = host.range().end().offset() - 1;
                 boolean braceOnOwnLine = text.charAt(brace - 1) == '\n';
                 text.insert(brace, (braceOnOwnLine || addition.isEmpty() ? "" : "\n") + addition);

@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class LiveSwarmReader {
 
     private final ReadContext context;
-    private final Map<String, Address> hosts = new HashMap<>();
+    private final Map<String, Address> hostsByNodeId = new HashMap<>();
     private final List<Address> reachableHosts = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     private Optional<EngineReader> manager = Optional.empty();
@@ -73,9 +73,9 @@ public final class LiveSwarmReader {
             Membership reported = Membership.of(engine);
             reachableHosts.add(host);
             if (!reported.nodeId().isEmpty()) {
-                hosts.put(reported.nodeId(), host);
+                hostsByNodeId.put(reported.nodeId(), host);
             }
-            if (!reported.manager()) {
+            if (!reported.isManager()) {
                 return;
             }
             if (reported.isLeaderless()) {
@@ -108,8 +108,8 @@ public final class LiveSwarmReader {
         TreeMap<Address, AdoptedResource> nodes = new TreeMap<>();
         List<SwarmMember> members = new ArrayList<>();
         for (ObjectNode node : NodeImporter.list(engine)) {
-            Optional<Address> host = Optional.ofNullable(hosts.get(NodeImporter.id(node)));
-            host.ifPresent(address -> nodes.put(address, NodeImporter.of(node, address)));
+            Optional<Address> host = Optional.ofNullable(hostsByNodeId.get(NodeImporter.id(node)));
+            host.ifPresent(address -> nodes.put(address, NodeImporter.toResource(node, address)));
             members.add(new SwarmMember(
                     NodeImporter.hostname(node), NodeImporter.address(node), NodeImporter.id(node), host));
         }

@@ -55,7 +55,7 @@ public record DissolveSwarm(Address address) implements Step {
     }
 
     private boolean isOwnedSwarm(ApplyContext context, Membership membership) {
-        return membership.manager()
+        return membership.isManager()
                 && Cluster.id(context).filter(membership.clusterId()::equals).isPresent()
                 && OwnerLabels.unmanagedReason(
                                 membership.cluster().path("Spec").path("Labels"),

@@ -49,30 +49,30 @@ public record InitSwarm(
         if (before.isInactive()) {
             Entries desired = context.resolve(spec);
             NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
-            PoolRoutes.check(context, host, desired);
+            PoolRoutes.checkNoOverlap(context, host, desired);
             engine.post(ApiPath.to("/swarm/init"), SwarmDocument.initRequest(desired, addresses, context.ownership()));
             context.progress("The swarm advertises " + addresses.advertise());
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
             throw new RemoteException(Autolock.lockedMessage(host), false);
-        } else if (!before.manager() && !before.state().equals(Membership.PENDING)) {
-            throw alreadyInSwarm("is already in a swarm (" + before.state() + ") " + before.error());
+        } else if (!before.isManager() && !before.state().equals(Membership.PENDING)) {
+            throw alreadyInSwarmError("is already in a swarm (" + before.state() + ") " + before.error());
         }
         Membership membership = context.poll(
                 LEADER_TIMEOUT,
                 host.label() + ": the new swarm did not elect a leader",
                 () -> Optional.of(Membership.of(engine))
-                        .filter(current -> current.manager()
+                        .filter(current -> current.isManager()
                                 && !current.isLeaderless()
                                 && !SwarmCa.isRotating(current.cluster())));
         Optional<String> foreignReason =
                 OwnerLabels.unmanagedReason(membership.cluster().path("Spec").path("Labels"), context.ownership());
         if (foreignReason.isPresent()) {
-            throw alreadyInSwarm("is already in a swarm, and " + foreignReason.get());
+            throw alreadyInSwarmError("is already in a swarm, and " + foreignReason.get());
         }
         return Cluster.outputs(membership, host);
     }
 
-    private RemoteException alreadyInSwarm(String reason) {
+    private RemoteException alreadyInSwarmError(String reason) {
         return new RemoteException(
                 host.label() + " " + reason.strip()
                         + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",

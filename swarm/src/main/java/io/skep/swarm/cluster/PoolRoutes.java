@@ -21,7 +21,8 @@ final class PoolRoutes {
     private PoolRoutes() {}
 
     /** Fails if an address pool in the spec overlaps one of the host's routes. */
-    static void check(ReadContext context, Address host, Entries spec) throws RemoteException, InterruptedException {
+    static void checkNoOverlap(ReadContext context, Address host, Entries spec)
+            throws RemoteException, InterruptedException {
         if (Values.textsOf(spec, "default_addr_pool").isEmpty()) {
             return;
         }

@@ -23,13 +23,15 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     static final String UNLOCK_KEY = "unlock_key";
     static final String AFTER_JOIN = "rotate_after_join";
 
-    private static final List<String> NAMES = List.of(ROOT_CA, JOIN_TOKENS, UNLOCK_KEY);
+    private static final List<String> CREDENTIALS = List.of(ROOT_CA, JOIN_TOKENS, UNLOCK_KEY);
     private static final String LABEL_PREFIX = "io.skep.rotated.";
 
     /** Returns the rotations that the spec requests and that the swarm's labels do not show as done. */
     static Rotation due(Entries desired, JsonNode labels) {
         return new Rotation(
-                isDue(ROOT_CA, desired, labels), isDue(JOIN_TOKENS, desired, labels), isDue(UNLOCK_KEY, desired, labels));
+                isDue(ROOT_CA, desired, labels),
+                isDue(JOIN_TOKENS, desired, labels),
+                isDue(UNLOCK_KEY, desired, labels));
     }
 
     /**
@@ -46,7 +48,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
 
     /** Sets the rotation labels to the values in the spec. */
     static void writeLabels(ObjectNode labels, Entries desired) {
-        for (String name : NAMES) {
+        for (String name : CREDENTIALS) {
             requestedValue(desired, name)
                     .ifPresentOrElse(
                             value -> labels.put(LABEL_PREFIX + name, value), () -> labels.remove(LABEL_PREFIX + name));
@@ -60,7 +62,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     static ObservedValues observedValues(JsonNode cluster) {
         JsonNode labels = cluster.path("Spec").path("Labels");
         ObservedValues values = new ObservedValues();
-        for (String name : NAMES) {
+        for (String name : CREDENTIALS) {
             if (!name.equals(ROOT_CA) || !SwarmCa.isRotating(cluster)) {
                 values.text(name, labels.path(LABEL_PREFIX + name));
             }

@@ -35,20 +35,21 @@ public final class SwarmBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock item) {
+    public List<Resource> resources(EvaluatedBlock block) {
         new SwarmValidator(
-                        item.body(),
-                        (path, message) -> item.diagnostics()
+                        block.body(),
+                        (path, message) -> block.diagnostics()
                                 .error(
                                         "Invalid swarm block",
                                         "In the swarm block: " + message,
-                                        item.sourceRanges().getOrDefault(path, item.range())))
+                                        block.sourceRanges().getOrDefault(path, block.range())))
                 .validate();
-        return List.of(resource(item.body(), item.dependencies(), item.range().toString()));
+        return List.of(
+                resource(block.body(), block.dependencies(), block.range().toString()));
     }
 
     /** Returns the default swarm resource for a topology that has nodes but no {@code swarm} block. */
-    public static Resource implied() {
+    public static Resource defaultResource() {
         return resource(Entries.NONE, new TreeSet<>(), "");
     }
 

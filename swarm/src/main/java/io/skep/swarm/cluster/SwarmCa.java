@@ -44,7 +44,7 @@ final class SwarmCa {
         List<Entries> externalCas = externalCaBlocks(spec);
         if (!externalCas.isEmpty()) {
             var list = DocumentWriter.getOrCreateObject(document, "CAConfig").putArray("ExternalCAs");
-            externalCas.forEach(each -> new DocumentWriter(each, list.addObject())
+            externalCas.forEach(externalCa -> new DocumentWriter(externalCa, list.addObject())
                     .text("protocol", "Protocol")
                     .text("url", "URL")
                     .map("options", "Options")

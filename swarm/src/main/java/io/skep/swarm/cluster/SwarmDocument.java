@@ -52,7 +52,7 @@ final class SwarmDocument {
 
     /** Returns the body of {@code POST /swarm/init}. */
     static ObjectNode initRequest(Entries spec, NodeAddresses addresses, Ownership ownership) {
-        ObjectNode document = addresses.document();
+        ObjectNode document = addresses.toRequestBody();
         new DocumentWriter(spec, document)
                 .texts("default_addr_pool", "DefaultAddrPool")
                 .number("subnet_size", "SubnetSize")

@@ -29,7 +29,7 @@ public final class SwarmImporter {
         Entries observed =
                 SwarmDocument.observedValues(manager.cluster(), emptyTarget).with("rotate", Value.NOTHING);
         Entries body = new NonDefaultValues(defaults()).filter(SwarmSchema.SCHEMA, observed);
-        List<String> unsupported = UnsupportedFields.fields(
+        List<String> unsupported = UnsupportedFields.describeLostFields(
                 manager.cluster().path("Spec"),
                 SwarmDocument.patch(EngineJson.object(), observed, Entries.NONE, new Ownership("", "")),
                 Set.of("/Name"));

@@ -23,7 +23,10 @@ final class SwarmSchema {
                     Values.text("cfssl"),
                     "The protocol of the external CA."),
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options for the external CA."),
-            optional("ca_certificate", TEXT, "The root certificate that the external CA signs with, in PEM. Default: the swarm's."));
+            optional(
+                    "ca_certificate",
+                    TEXT,
+                    "The root certificate that the external CA signs with, in PEM. Default: the swarm's."));
 
     private static final Schema CA = Schema.of(
             required("certificate", TEXT, "The root certificate of the swarm, in PEM."),

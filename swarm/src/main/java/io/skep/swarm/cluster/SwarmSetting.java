@@ -45,7 +45,12 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
                     "CAConfig",
                     "NodeCertExpiry",
                     Values.text("2160h")),
-            number("snapshot_interval", "The number of log entries between Raft snapshots.", "Raft", "SnapshotInterval", 10_000),
+            number(
+                    "snapshot_interval",
+                    "The number of log entries between Raft snapshots.",
+                    "Raft",
+                    "SnapshotInterval",
+                    10_000),
             number(
                     "max_snapshots",
                     "The number of Raft snapshots to retain in addition to the current one.",
@@ -94,13 +99,13 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
      */
     static ObservedValues read(JsonNode document, Entries reference, ObservedValues values) {
         for (SwarmSetting setting : ALL) {
-            JsonNode node = document.path(setting.section).path(setting.field);
+            JsonNode value = document.path(setting.section).path(setting.field);
             if (setting.defaultValue instanceof Value.Bool) {
-                values.bool(setting.name(), node);
+                values.bool(setting.name(), value);
             } else if (setting.attribute.type().equals(DURATION)) {
-                values.nanos(setting.name(), node, reference);
+                values.nanos(setting.name(), value, reference);
             } else {
-                values.number(setting.name(), node);
+                values.number(setting.name(), value);
             }
         }
         return values;

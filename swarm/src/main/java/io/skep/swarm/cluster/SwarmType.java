@@ -68,8 +68,11 @@ public final class SwarmType implements ResourceType {
      * so the swarm is lost only if it has a single manager.
      */
     @Override
-    public boolean survivesReplacementOf(Set<Address> needs) {
-        return needs.stream().filter(need -> need.kind().equals("engine")).count() > 1;
+    public boolean survivesReplacementOf(Set<Address> dependencies) {
+        return dependencies.stream()
+                        .filter(dependency -> dependency.kind().equals("engine"))
+                        .count()
+                > 1;
     }
 
     @Override
@@ -130,7 +133,7 @@ public final class SwarmType implements ResourceType {
             try {
                 Membership membership = Membership.of(HostEngines.reader(context, host));
                 JsonNode labels = membership.cluster().path("Spec").path("Labels");
-                if (membership.manager()
+                if (membership.isManager()
                         && OwnerLabels.unmanagedReason(labels, context.ownership())
                                 .isEmpty()) {
                     return observe(context, target, host, membership);
@@ -184,7 +187,7 @@ public final class SwarmType implements ResourceType {
         for (Address host : context.outputs("host").keySet()) {
             try {
                 Membership membership = Membership.of(HostEngines.reader(context, host));
-                if (membership.manager() && membership.clusterId().equals(id)) {
+                if (membership.isManager() && membership.clusterId().equals(id)) {
                     Entries outputs = Entries.NONE
                             .with(Cluster.ID, Values.text(id))
                             .with(OwnerLabels.IMPORTED, Values.bool(true));

@@ -60,21 +60,21 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
         long size = Values.longOf(body, SUBNET).orElse(DEFAULT_SUBNET_SIZE);
         List<Cidr> earlierPools = new ArrayList<>();
         for (String text : Values.textsOf(body, POOL)) {
-            Optional<Cidr> range = Cidr.parseIpv4(text).filter(_ -> text.contains("/"));
-            if (range.isEmpty()) {
+            Optional<Cidr> pool = Cidr.parseIpv4(text).filter(_ -> text.contains("/"));
+            if (pool.isEmpty()) {
                 report(POOL, "\"" + text + "\" in " + POOL + " is not an IPv4 subnet such as 10.20.0.0/16.");
                 continue;
             }
-            if (size < range.get().prefixLength()) {
+            if (size < pool.get().prefixLength()) {
                 report(
                         body.get(SUBNET) instanceof Value.Nothing ? POOL : SUBNET,
                         "subnets of size " + size + " do not fit into " + text + ". subnet_size must be between "
-                                + range.get().prefixLength() + " and 29.");
+                                + pool.get().prefixLength() + " and 29.");
             }
-            if (earlierPools.stream().anyMatch(range.get()::overlaps)) {
+            if (earlierPools.stream().anyMatch(pool.get()::overlaps)) {
                 report(POOL, "\"" + text + "\" in " + POOL + " overlaps an earlier pool.");
             }
-            earlierPools.add(range.get());
+            earlierPools.add(pool.get());
         }
     }
 
@@ -96,8 +96,8 @@ record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
                     "ca",
                     "ca has no key, so the swarm could not sign certificates. Set ca.key, or add an external_ca block.");
         }
-        for (Value each : Values.itemsOf(body, "external_ca")) {
-            if (each instanceof Entries externalCa
+        for (Value item : Values.itemsOf(body, "external_ca")) {
+            if (item instanceof Entries externalCa
                     && externalCa.get("url") instanceof Value.Text(String url)
                     && !url.startsWith("https://")) {
                 report("external_ca", "the url of an external_ca must start with https://, but it is " + url + ".");

@@ -53,7 +53,10 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
                     new Type.OneOf(List.of(START_FIRST, ALL, NONE)),
                     Values.text(START_FIRST),
                     "Which services start extra tasks before a drain: those with the update order start-first, all, or none."),
-            optional("observe", new Type.Duration(), "How long to monitor an upgraded node before draining the next one."));
+            optional(
+                    "observe",
+                    new Type.Duration(),
+                    "How long to monitor an upgraded node before draining the next one."));
 
     public UpgradePolicy {
         canary = List.copyOf(canary);

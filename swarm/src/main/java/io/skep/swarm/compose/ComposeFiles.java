@@ -68,7 +68,7 @@ public final class ComposeFiles {
             includeChain.add(path);
             Optional<Mapping> file = reader.readComposeFile(path, directory, variables, referencedAt);
             if (file.isPresent()) {
-                Mapping extended = new Extends(reader, variables).resolve(file.get(), path);
+                Mapping extended = new ExtendsResolver(reader, variables).resolve(file.get(), path);
                 Mapping local = resolveIncludes(extended, directory, variables, includeChain);
                 if (chain.isEmpty()) {
                     new MergeDifferences(reader.differences()).check(model, local);
@@ -89,7 +89,8 @@ public final class ComposeFiles {
         return resolved;
     }
 
-    /** Loads the files that one {@code include} entry names. */ private Mapping loadInclude(YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
+    /** Loads the files that one {@code include} entry names. */
+    private Mapping loadInclude(YamlNode include, String directory, ComposeVariables variables, List<String> chain) {
         Mapping options = include instanceof Mapping mapping
                 ? mapping
                 : new Mapping(Map.of("path", new Entry(include.range(), include)), include.range());

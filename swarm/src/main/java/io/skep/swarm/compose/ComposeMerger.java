@@ -3,10 +3,10 @@ package io.skep.swarm.compose;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
-import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,8 +116,8 @@ public final class ComposeMerger {
                 list.items().stream().map(ComposeMerger::identity).collect(Collectors.joining("\0", "[", "]"));
             case Mapping mapping ->
                 mapping.entries().entrySet().stream()
-                        .map(each ->
-                                each.getKey() + "\0" + identity(each.getValue().value()))
+                        .map(entry -> entry.getKey() + "\0"
+                                + identity(entry.getValue().value()))
                         .sorted()
                         .collect(Collectors.joining("\0", "{", "}"));
         };
@@ -144,7 +144,7 @@ public final class ComposeMerger {
             String text = YamlNode.text(item).orElse("");
             int separator = text.indexOf('=');
             Scalar entryValue = separator < 0
-                    ? new Scalar("", Kind.NULL, item.range())
+                    ? new Scalar("", ScalarKind.NULL, item.range())
                     : YamlNode.stringScalar(text.substring(separator + 1), item.range());
             entries.put(separator < 0 ? text : text.substring(0, separator), new Entry(item.range(), entryValue));
         }
@@ -159,7 +159,8 @@ public final class ComposeMerger {
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         for (YamlNode item : list.items()) {
             entries.put(
-                    YamlNode.text(item).orElse(""), new Entry(item.range(), new Scalar("", Kind.NULL, item.range())));
+                    YamlNode.text(item).orElse(""),
+                    new Entry(item.range(), new Scalar("", ScalarKind.NULL, item.range())));
         }
         return new Mapping(entries, list.range(), list.mergeTag());
     }
@@ -169,11 +170,13 @@ public final class ComposeMerger {
         Stream<YamlNode> hosts = value instanceof Mapping mapping
                 ? mapping.entries().entrySet().stream()
                         .flatMap(host -> YamlNode.texts(host.getValue().value()).stream()
-                                .<YamlNode>map(address -> YamlNode.stringScalar(host.getKey() + ":" + address,
+                                .<YamlNode>map(address -> YamlNode.stringScalar(
+                                        host.getKey() + ":" + address,
                                         host.getValue().keyRange())))
                 : YamlNode.items(value).stream()
                         .map(item -> YamlNode.text(item)
-                                .<YamlNode>map(text -> YamlNode.stringScalar(text.replaceFirst("[=:]", ":"), item.range()))
+                                .<YamlNode>map(
+                                        text -> YamlNode.stringScalar(text.replaceFirst("[=:]", ":"), item.range()))
                                 .orElse(item));
         return new Items(hosts.toList(), value.range());
     }

@@ -200,7 +200,8 @@ public final class ComposeReader {
                                             text,
                                             name,
                                             value,
-                                            Optional.ofNullable(parsed.derived().get(name)))));
+                                            Optional.ofNullable(
+                                                    parsed.derivedFromSecrets().get(name)))));
                 }));
         return result;
     }

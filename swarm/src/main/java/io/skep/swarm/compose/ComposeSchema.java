@@ -90,9 +90,9 @@ public final class ComposeSchema {
             List<Error> causes = errors.stream()
                     .filter(error -> !FORM_KEYWORDS.contains(error.getKeyword()))
                     .toList();
-            boolean explained =
+            boolean hasNestedError =
                     byPath.keySet().stream().anyMatch(other -> !other.equals(path) && other.startsWith(path));
-            for (Error error : causes.isEmpty() && !explained ? List.of(errors.getFirst()) : causes) {
+            for (Error error : causes.isEmpty() && !hasNestedError ? List.of(errors.getFirst()) : causes) {
                 SourceRange location = locate(model, error);
                 if (reported.add(location)) {
                     diagnostics.add(diagnostic(

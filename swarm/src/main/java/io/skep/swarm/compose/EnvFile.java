@@ -33,17 +33,17 @@ public final class EnvFile {
      * @param unsetLines the lines that refer to a variable that is not set
      * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads
      *     differently
-     * @param inherited the variables whose last definition is a name without a value
-     * @param expanded the names that values refer to
-     * @param derived the variables whose values depend on a sensitive variable, each with a secret that it depends on
+     * @param inheritedNames the variables whose last definition is a name without a value
+     * @param referencedNames the names that values refer to
+     * @param derivedFromSecrets the variables whose values depend on a sensitive variable, each with a secret that it depends on
      */
     public record Parsed(
             SequencedMap<String, String> variables,
             Set<Integer> unsetLines,
             Set<Integer> interpretedLines,
-            Set<String> inherited,
-            Set<String> expanded,
-            Map<String, Secret> derived) {}
+            Set<String> inheritedNames,
+            Set<String> referencedNames,
+            Map<String, Secret> derivedFromSecrets) {}
 
     private static final int MAX_VARIABLES = 100_000;
 
@@ -52,11 +52,11 @@ public final class EnvFile {
     private final SequencedMap<String, String> variables = new LinkedHashMap<>();
     private final Set<Integer> unsetLines = new TreeSet<>();
     private final Set<Integer> interpretedLines = new TreeSet<>();
-    private final Set<String> inherited = new TreeSet<>();
-    private final Set<String> expanded = new TreeSet<>();
+    private final Set<String> inheritedNames = new TreeSet<>();
+    private final Set<String> referencedNames = new TreeSet<>();
     private final Function<String, Optional<String>> earlierVariables;
     private final Function<String, Optional<Secret>> secrets;
-    private final Map<String, Secret> derived = new TreeMap<>();
+    private final Map<String, Secret> derivedFromSecrets = new TreeMap<>();
 
     /** A secret that the value being parsed refers to, if any. */
     private Optional<Secret> referencedSecret = Optional.empty();
@@ -116,19 +116,21 @@ public final class EnvFile {
                 parseLine(line, end);
             }
             if (variables.size() > MAX_VARIABLES) {
-                throw new InterpolationException("An env file can contain at most 100,000 variables. Remove the ones that are not needed.");
+                throw new InterpolationException(
+                        "An env file can contain at most 100,000 variables. Remove the ones that are not needed.");
             }
             for (int index = start; index < Math.min(position, text.length()); index++) {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
             }
         }
-        return new Parsed(variables, unsetLines, interpretedLines, inherited, expanded, derived);
+        return new Parsed(variables, unsetLines, interpretedLines, inheritedNames, referencedNames, derivedFromSecrets);
     }
 
     private void parseRawLine(String line) throws InterpolationException {
         int equals = line.indexOf('=');
         if (equals == 0) {
-            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+            throw new InterpolationException(
+                    "Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
         }
         if (equals < 0) {
             inherit(line.strip());
@@ -140,29 +142,32 @@ public final class EnvFile {
     private void inherit(String name) {
         environment.apply(name).ifPresent(value -> {
             variables.put(name, value);
-            inherited.add(name);
-            derived.remove(name);
+            inheritedNames.add(name);
+            derivedFromSecrets.remove(name);
         });
     }
 
     private void set(String name, String value) {
         variables.put(name, value);
-        inherited.remove(name);
-        referencedSecret.ifPresentOrElse(secret -> derived.put(name, secret), () -> derived.remove(name));
+        inheritedNames.remove(name);
+        referencedSecret.ifPresentOrElse(
+                secret -> derivedFromSecrets.put(name, secret), () -> derivedFromSecrets.remove(name));
         referencedSecret = Optional.empty();
     }
 
     private void parseLine(String line, int end) throws InterpolationException {
         Matcher prefix = ASSIGNMENT_PREFIX.matcher(text).region(position, end);
         if (!prefix.lookingAt()) {
-            throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+            throw new InterpolationException(
+                    "Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
         }
         String name = prefix.group(1);
         String prefixText = prefix.group();
         position = prefix.end();
         if (prefixText.indexOf('=') < 0 && prefixText.indexOf(':') < 0) {
             if (position < end) {
-                throw new InterpolationException("Line " + lineNumber + " does not have the form NAME=value. Correct it, or comment it out with #.");
+                throw new InterpolationException("Line " + lineNumber
+                        + " does not have the form NAME=value. Correct it, or comment it out with #.");
             }
             inherit(name);
         } else {
@@ -184,7 +189,8 @@ public final class EnvFile {
             if (!rest.isEmpty() && !rest.startsWith("#")) {
                 if (close > end) {
                     throw new InterpolationException(
-                            "The quoted value that starts on line " + lineNumber + " is followed by more text." + " Add the missing closing quote, or move the text inside the quotes.");
+                            "The quoted value that starts on line " + lineNumber + " is followed by more text."
+                                    + " Add the missing closing quote, or move the text inside the quotes.");
                 }
                 return text.substring(position, end);
             }
@@ -209,7 +215,7 @@ public final class EnvFile {
 
     private String interpolate(String plain) throws InterpolationException {
         Function<String, Optional<String>> lookup = name -> {
-            expanded.add(name);
+            referencedNames.add(name);
             referencedSecret = findSecret(name).or(() -> referencedSecret);
             return environment
                     .apply(name)
@@ -221,8 +227,11 @@ public final class EnvFile {
             value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber)).interpolateLeniently(plain);
         } catch (InterpolationException e) {
             // The error text in ${NAME:?message} is interpolated too, so it may contain a sensitive value.
-            throw new InterpolationException(
-                    "Line " + lineNumber + ": " + (referencedSecret.isEmpty() ? e.detail() : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable." + " Check the syntax of its variables, and that the required ones are set."));
+            throw new InterpolationException("Line " + lineNumber + ": "
+                    + (referencedSecret.isEmpty()
+                            ? e.detail()
+                            : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."
+                                    + " Check the syntax of its variables, and that the required ones are set."));
         }
         expandedLength += value.length();
         if (expandedLength > Interpolation.MAX_TOTAL) {
@@ -232,7 +241,9 @@ public final class EnvFile {
     }
 
     private Optional<Secret> findSecret(String name) {
-        return environment.apply(name).isPresent() ? secrets.apply(name) : Optional.ofNullable(derived.get(name));
+        return environment.apply(name).isPresent()
+                ? secrets.apply(name)
+                : Optional.ofNullable(derivedFromSecrets.get(name));
     }
 
     private static String unescape(String inner) {

@@ -63,7 +63,7 @@ record MergeDifferences(DeployDifferences differences) {
                 return;
             }
             if (before instanceof Mapping earlierMapping && after instanceof Mapping laterMapping) {
-                if (!ComposeValues.DICTIONARIES.contains(key)) {
+                if (!ComposeNormalizer.DICTIONARY_KEYS.contains(key)) {
                     checkSettings(earlierMapping, laterMapping);
                 }
             } else if (isEmpty(key, after) && !isEmpty(key, before)) {
@@ -83,7 +83,7 @@ record MergeDifferences(DeployDifferences differences) {
         }
         return YamlNode.text(value)
                 .filter(text -> text.isEmpty()
-                        || (ComposeValues.BOOLEANS.contains(key)
+                        || (ComposeNormalizer.BOOLEAN_KEYS.contains(key)
                                 && FALSE.matcher(text).matches())
                         || (AMOUNTS.contains(key) && ZERO.matcher(text).matches()))
                 .isPresent();
@@ -188,10 +188,11 @@ record MergeDifferences(DeployDifferences differences) {
         return ComposeMerger.toDictionary(earlier) instanceof Mapping before
                 && ComposeMerger.toDictionary(later.get()) instanceof Mapping after
                 && before.entries().entrySet().stream()
-                        .allMatch(each -> isOverridden(each.getValue().value(), after.get(each.getKey())));
+                        .allMatch(entry -> isOverridden(entry.getValue().value(), after.get(entry.getKey())));
     }
 
-    private void warn(String skep, String docker, SourceRange location) {
-        differences.warn(skep + ", as docker compose does, while docker stack deploy " + docker + ".", location);
+    private void warn(String skepBehavior, String dockerBehavior, SourceRange location) {
+        differences.warn(
+                skepBehavior + ", as docker compose does, while docker stack deploy " + dockerBehavior + ".", location);
     }
 }

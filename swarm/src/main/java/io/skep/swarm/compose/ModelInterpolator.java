@@ -80,7 +80,7 @@ public final class ModelInterpolator {
             if (totalLength > Interpolation.MAX_TOTAL) {
                 throw Interpolation.totalLimitExceeded();
             }
-            if (StackInterpolation.interpolate(scalar.text(), this::lookupMasked)
+            if (StackDeployInterpolation.interpolate(scalar.text(), this::lookupMasked)
                     .filter(dockerResult -> !dockerResult.equals(expanded))
                     .isPresent()) {
                 differences.warn(

@@ -37,7 +37,7 @@ public record StackNames(Address stack) {
      */
     public Address address(String kind, String key) {
         String stackName = stack.name()
-                + stack.plainKey().map(instanceKey -> "-" + instanceKey).orElse("");
+                + stack.unquotedKey().map(instanceKey -> "-" + instanceKey).orElse("");
         return new Address(stack.module(), kind, stackName + "_" + key, Optional.empty());
     }
 

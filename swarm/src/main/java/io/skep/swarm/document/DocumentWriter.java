@@ -55,7 +55,7 @@ public final class DocumentWriter {
     /** Writes an attribute that is a list of strings. */
     public DocumentWriter texts(String name, String field) {
         if (spec.entries().containsKey(name)) {
-            list(document, field, Values.textsOf(spec, name));
+            putList(document, field, Values.textsOf(spec, name));
         }
         return this;
     }
@@ -69,7 +69,7 @@ public final class DocumentWriter {
     }
 
     /** Sets a field to a list of strings. An empty list removes the field, because the engine omits empty lists. */
-    public static void list(ObjectNode document, String field, List<String> texts) {
+    public static void putList(ObjectNode document, String field, List<String> texts) {
         if (texts.isEmpty()) {
             document.remove(field);
             return;

@@ -9,7 +9,7 @@ public final class ObjectNames {
 
     /** Returns the resource's name in Docker, such as {@code web}, or {@code web-a} for an instance. */
     public static String dockerName(Address address) {
-        return address.plainName().replaceAll("[^\\w.-]", "");
+        return address.dashedName().replaceAll("[^\\w.-]", "");
     }
 
     /** Resolves the stored text of a reference, such as {@code web} or {@code web["a"]}, to an address. */

@@ -24,7 +24,7 @@ public final class UnsupportedFields {
      * @param written the document that skep would write
      * @param ignored pointers to fields that the engine sets itself, such as {@code /TaskTemplate/Runtime}
      */
-    public static List<String> fields(JsonNode actual, JsonNode written, Set<String> ignored) {
+    public static List<String> describeLostFields(JsonNode actual, JsonNode written, Set<String> ignored) {
         Set<String> unsupported = fieldPointers(actual);
         unsupported.removeAll(fieldPointers(written));
         unsupported.removeAll(ignored);
@@ -38,7 +38,7 @@ public final class UnsupportedFields {
      * Returns one message for each change that a plan for this spec would make, because a topology default differs from
      * the observed value.
      */
-    public static List<String> differences(Schema schema, Entries desired, Entries observed) {
+    public static List<String> describeDifferences(Schema schema, Entries desired, Entries observed) {
         List<String> messages = new ArrayList<>();
         for (Difference difference :
                 new Differ(new SecretDigest("")).differences(schema, desired, Entries.NONE, observed)) {

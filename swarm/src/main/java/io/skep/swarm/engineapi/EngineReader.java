@@ -138,18 +138,18 @@ public class EngineReader {
      * Streams the output at a path, such as {@code /services/web/logs}, until the stream ends. Reaching the timeout is
      * an error.
      *
-     * @param terminal whether the output comes from a TTY and therefore has no frames
+     * @param tty whether the output comes from a TTY and therefore has no frames
      */
-    public void streamOutput(ApiPath path, boolean terminal, Duration timeout, MultiplexedStream.FrameListener listener)
+    public void streamOutput(ApiPath path, boolean tty, Duration timeout, MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
-        streamOutput(new ApiRequest("GET", withVersionPrefix(path), ""), terminal, timeout, listener);
+        streamOutput(new ApiRequest("GET", withVersionPrefix(path), ""), tty, timeout, listener);
     }
 
-    void streamOutput(ApiRequest request, boolean terminal, Duration timeout, MultiplexedStream.FrameListener listener)
+    void streamOutput(ApiRequest request, boolean tty, Duration timeout, MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
         exchange.send(request, timeout, (head, body) -> {
             checkStatus(request, head, body);
-            if (terminal) {
+            if (tty) {
                 MultiplexedStream.readTerminal(body, listener);
             } else {
                 MultiplexedStream.read(body, listener);

@@ -76,7 +76,7 @@ public record HttpHead(String startLine, SortedMap<String, String> headers) {
         }
         Optional<String> length = header("content-length");
         if (length.isPresent()) {
-            return new FixedInput(in, parseLength(length.get()));
+            return new FixedLengthInput(in, parseLength(length.get()));
         }
         return isRequest ? InputStream.nullInputStream() : in;
     }

@@ -77,7 +77,7 @@ public final class FakeContainers {
             return handleImageRequest(method, path, query);
         } else if (parts[1].equals("json")) {
             ArrayNode list = EngineJson.array();
-            containers.values().forEach(each -> list.add(toSummary(each)));
+            containers.values().forEach(container -> list.add(toSummary(container)));
             return FakeResponse.ok(list);
         } else if (parts[1].equals("create")) {
             return handleCreate(query.getOrDefault("name", ""), (ObjectNode) body);
@@ -151,8 +151,8 @@ public final class FakeContainers {
 
     private Optional<ObjectNode> find(String nameOrId) {
         return containers.values().stream()
-                .filter(each -> id(each).equals(nameOrId)
-                        || each.path("Name").asString("").equals("/" + nameOrId))
+                .filter(container -> id(container).equals(nameOrId)
+                        || container.path("Name").asString("").equals("/" + nameOrId))
                 .findFirst();
     }
 
@@ -177,10 +177,10 @@ public final class FakeContainers {
 
     /** Restores the containers from a document that {@link #toJson} returned. */
     synchronized void restore(JsonNode document) {
-        List<JsonNode> all = new ArrayList<>();
-        document.forEach(all::add);
-        for (JsonNode each : all) {
-            ObjectNode container = (ObjectNode) each;
+        List<JsonNode> elements = new ArrayList<>();
+        document.forEach(elements::add);
+        for (JsonNode element : elements) {
+            ObjectNode container = (ObjectNode) element;
             containers.put(id(container), container);
             lastId = Math.max(lastId, Integer.parseInt(id(container).replaceAll("\\D", "")));
         }

@@ -228,7 +228,7 @@ public final class FakeEngine implements Connection {
         return requests().stream()
                 .filter(request -> !request.startsWith("GET "))
                 .map(request -> request.split(" ", 3))
-                .map(args -> args[0] + " " + args[1].replaceAll("^/v[0-9.]+|\\?.*", ""))
+                .map(parts -> parts[0] + " " + parts[1].replaceAll("^/v[0-9.]+|\\?.*", ""))
                 .toList();
     }
 

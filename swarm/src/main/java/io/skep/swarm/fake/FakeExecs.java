@@ -21,8 +21,8 @@ final class FakeExecs {
     private record ExecResult(int exit, String out, String err) {}
 
     /** Stubs the exit code and output of a command. */
-    void stub(List<String> words, int exit, String out, String err) {
-        stubs.put(String.join(" ", words), new ExecResult(exit, out, err));
+    void stub(List<String> args, int exit, String out, String err) {
+        stubs.put(String.join(" ", args), new ExecResult(exit, out, err));
     }
 
     /**
@@ -32,19 +32,19 @@ final class FakeExecs {
      */
     FakeResponse handle(String[] parts, JsonNode body) {
         if (parts.length == 3 && parts[0].equals("containers") && parts[2].equals("exec")) {
-            List<String> words = new ArrayList<>();
-            body.path("Cmd").forEach(arg -> words.add(arg.asString("")));
+            List<String> args = new ArrayList<>();
+            body.path("Cmd").forEach(arg -> args.add(arg.asString("")));
             String id = "exec" + (argsByExecId.size() + 1) + parts[1];
-            argsByExecId.put(id, words);
+            argsByExecId.put(id, args);
             return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", id)));
         }
-        List<String> words = parts.length == 3 ? argsByExecId.get(parts[1]) : null;
-        if (words == null) {
+        List<String> args = parts.length == 3 ? argsByExecId.get(parts[1]) : null;
+        if (args == null) {
             return FakeResponse.notFound("exec instance");
         }
         ExecResult result = stubs.getOrDefault(
-                String.join(" ", words),
-                new ExecResult(127, "", "exec: \"" + words.getFirst() + "\": executable file not found in $PATH\n"));
+                String.join(" ", args),
+                new ExecResult(127, "", "exec: \"" + args.getFirst() + "\": executable file not found in $PATH\n"));
         return parts[2].equals("start")
                 ? new FakeResponse(200, frames(result), StandardCharsets.ISO_8859_1, false)
                 : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", result.exit()));

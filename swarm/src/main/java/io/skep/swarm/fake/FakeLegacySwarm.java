@@ -19,10 +19,11 @@ final class FakeLegacySwarm {
     /** Returns the result of a {@code curl} command that requests {@code /info} from the manager. */
     static CommandResult info(List<ObjectNode> containers, String line) {
         Optional<ObjectNode> manager = containers.stream()
-                .filter(each -> each.path("State").path("Running").asBoolean(false))
-                .filter(each -> commandArgs(each).contains("manage"))
+                .filter(container -> container.path("State").path("Running").asBoolean(false))
+                .filter(container -> commandArgs(container).contains("manage"))
                 .findFirst();
-        return manager.map(each -> new CommandResult(0, EngineJson.write(infoDocument(commandArgs(each))), ""))
+        return manager.map(
+                        container -> new CommandResult(0, EngineJson.write(infoDocument(commandArgs(container))), ""))
                 .orElseGet(() -> new CommandResult(
                         7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
     }
@@ -36,15 +37,15 @@ final class FakeLegacySwarm {
                 .toList();
     }
 
-    private static ObjectNode infoDocument(List<String> words) {
-        String discovery = words.getLast();
+    private static ObjectNode infoDocument(List<String> args) {
+        String discovery = args.getLast();
         List<String> engines = discovery.startsWith("nodes://")
                 ? List.of(discovery.substring("nodes://".length()).split(",", -1))
                 : List.of();
         ObjectNode info = EngineJson.object();
         ArrayNode status = info.putArray("SystemStatus");
         status.addArray().add("Role").add("primary");
-        status.addArray().add("Strategy").add(words.get(words.indexOf("--strategy") + 1));
+        status.addArray().add("Strategy").add(args.get(args.indexOf("--strategy") + 1));
         status.addArray().add("Filters").add("health, port, containerslots, dependency, affinity, constraint");
         status.addArray().add("Nodes").add(Integer.toString(engines.size()));
         for (String engine : engines) {

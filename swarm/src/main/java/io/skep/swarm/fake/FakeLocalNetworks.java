@@ -30,8 +30,8 @@ final class FakeLocalNetworks {
         }
         String nameOrId = path.substring(PATH_PREFIX.length());
         Optional<ObjectNode> found = byName.values().stream()
-                .filter(each -> each.path("Id").asString("").equals(nameOrId)
-                        || (local && each.path("Name").asString("").equals(nameOrId)))
+                .filter(network -> network.path("Id").asString("").equals(nameOrId)
+                        || (local && network.path("Name").asString("").equals(nameOrId)))
                 .findFirst();
         if (found.isEmpty()) {
             return local ? Optional.of(FakeResponse.notFound("network " + nameOrId)) : Optional.empty();
@@ -66,6 +66,6 @@ final class FakeLocalNetworks {
 
     synchronized void restore(JsonNode document) {
         byName.clear();
-        document.properties().forEach(each -> byName.put(each.getKey(), (ObjectNode) each.getValue()));
+        document.properties().forEach(entry -> byName.put(entry.getKey(), (ObjectNode) entry.getValue()));
     }
 }

@@ -94,16 +94,16 @@ public final class FakeMember {
 
     /** Simulates a command on the host's NAT table, such as {@code iptables -w 10 -t nat -I OUTPUT ...}. */
     CommandResult runIptables(String line) {
-        String[] words = line.split(" ", 7);
-        String rule = words.length > 6 ? words[6] : "";
+        String[] args = line.split(" ", 7);
+        String rule = args.length > 6 ? args[6] : "";
         boolean exists = natRules.contains(rule);
-        switch (words[5]) {
+        switch (args[5]) {
             case "-S" -> {
                 return new CommandResult(
                         0,
                         "-P OUTPUT ACCEPT\n"
                                 + natRules.stream()
-                                        .map(each -> "-A " + each + "\n")
+                                        .map(natRule -> "-A " + natRule + "\n")
                                         .collect(Collectors.joining()),
                         "");
             }

@@ -38,10 +38,10 @@ final class FakeRaft {
     /** Makes the given manager the only Raft member. The other managers remain in the node list. */
     void forceNewCluster(String nodeId) {
         for (ObjectNode node : store.list("nodes")) {
-            String other = FakeStore.idOf(node);
-            if (isManager(node) && !other.equals(nodeId)) {
-                store.update("nodes", other, each -> each.put("Expelled", true));
-                markDirty(other);
+            String otherId = FakeStore.idOf(node);
+            if (isManager(node) && !otherId.equals(nodeId)) {
+                store.update("nodes", otherId, storedNode -> storedNode.put("Expelled", true));
+                markDirty(otherId);
             }
         }
         markDirty(nodeId);
@@ -88,12 +88,12 @@ final class FakeRaft {
         for (String nodeId : dirtyNodes) {
             Optional<ObjectNode> node = store.find("nodes", nodeId);
             boolean manages = node.filter(FakeRaft::isManager).isPresent();
-            node.ifPresent(each -> updateStatus((ObjectNode) each.path("Status"), nodeId));
+            node.ifPresent(storedNode -> updateStatus((ObjectNode) storedNode.path("Status"), nodeId));
             if (manages) {
                 managers.add(nodeId);
             } else {
                 managers.remove(nodeId);
-                node.ifPresent(each -> each.remove("ManagerStatus"));
+                node.ifPresent(storedNode -> storedNode.remove("ManagerStatus"));
             }
         }
         dirtyNodes.clear();
@@ -140,7 +140,7 @@ final class FakeRaft {
     /** Returns whether the swarm would keep its quorum without the given node. */
     boolean hasQuorumWithout(String nodeId) {
         long others = managers.stream()
-                .filter(each -> !each.equals(nodeId))
+                .filter(manager -> !manager.equals(nodeId))
                 .filter(this::isReachable)
                 .count();
         return !managers.contains(nodeId) || others > managers.size() / 2;

@@ -40,8 +40,9 @@ final class FakeServices {
     }
 
     private static boolean hasRuntimeReference(JsonNode container, String config) {
-        for (JsonNode each : container.path("Configs")) {
-            if (each.has("Runtime") && each.path("ConfigID").asString("").equals(config)) {
+        for (JsonNode reference : container.path("Configs")) {
+            if (reference.has("Runtime")
+                    && reference.path("ConfigID").asString("").equals(config)) {
                 return true;
             }
         }
@@ -51,8 +52,8 @@ final class FakeServices {
     /** Returns the spec as the swarm stores and reports it. */
     static JsonNode normalize(JsonNode spec) {
         JsonNode normalized = spec.deepCopy();
-        for (JsonNode each : normalized.at(CONTAINER_SPEC_POINTER).path("Mounts")) {
-            if (each instanceof ObjectNode mount) {
+        for (JsonNode element : normalized.at(CONTAINER_SPEC_POINTER).path("Mounts")) {
+            if (element instanceof ObjectNode mount) {
                 mount.retain(SUPPORTED_MOUNT_FIELDS);
                 normalizeBindOptions(mount);
             }

@@ -24,12 +24,12 @@ final class FakeStream implements RemoteStream {
 
     private final ByteArrayOutputStream requestBytes = new ByteArrayOutputStream();
     private final FakeRoutes routes;
-    private final String head;
+    private final String responseHeadSuffix;
     private @Nullable InputStream response;
 
     FakeStream(FakeRoutes routes, ApiVersion version) {
         this.routes = routes;
-        this.head = " Fake\r\nTransfer-Encoding: chunked\r\nApi-Version: " + version + "\r\n\r\n";
+        this.responseHeadSuffix = " Fake\r\nTransfer-Encoding: chunked\r\nApi-Version: " + version + "\r\n\r\n";
     }
 
     @Override
@@ -46,8 +46,8 @@ final class FakeStream implements RemoteStream {
             }
 
             @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                return responseStream().read(into, offset, length);
+            public int read(byte[] target, int offset, int length) throws IOException {
+                return responseStream().read(target, offset, length);
             }
         };
     }
@@ -80,7 +80,7 @@ final class FakeStream implements RemoteStream {
     private byte[] encode(FakeResponse response) {
         byte[] body = response.body().getBytes(response.charset());
         ByteArrayOutputStream encoded = new ByteArrayOutputStream(body.length + 128);
-        encoded.writeBytes(("HTTP/1.1 " + response.status() + head).getBytes(StandardCharsets.UTF_8));
+        encoded.writeBytes(("HTTP/1.1 " + response.status() + responseHeadSuffix).getBytes(StandardCharsets.UTF_8));
         if (body.length > 0) {
             encoded.writeBytes((Integer.toHexString(body.length) + "\r\n").getBytes(StandardCharsets.UTF_8));
             encoded.writeBytes(body);

@@ -296,7 +296,7 @@ public final class FakeSwarm {
         if (parts.length == 1) {
             ArrayNode list = EngineJson.array();
             store.candidates(kind, filters).stream()
-                    .filter(each -> tasks.matches(each, filters))
+                    .filter(object -> tasks.matches(object, filters))
                     .forEach(list::add);
             return FakeResponse.ok(kind.equals("nodes") ? maskNodeStates(list) : list);
         }
@@ -353,7 +353,7 @@ public final class FakeSwarm {
         if (inUseError.isPresent()) {
             return inUseError.get();
         }
-        Optional<String> usingService = FakeFiles.findServiceUsing(store.list("services"), kind, objectId);
+        Optional<String> usingService = FakeContentUsage.findServiceUsing(store.list("services"), kind, objectId);
         if (usingService.isPresent()) {
             return FakeResponse.error(
                     400,

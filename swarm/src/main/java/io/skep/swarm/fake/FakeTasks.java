@@ -88,8 +88,8 @@ final class FakeTasks {
         List<ObjectNode> services = store.list("services");
         for (ObjectNode task : store.list("tasks")) {
             String service = task.path("ServiceID").asString("");
-            boolean orphan =
-                    services.stream().noneMatch(each -> FakeStore.idOf(each).equals(service));
+            boolean orphan = services.stream()
+                    .noneMatch(candidate -> FakeStore.idOf(candidate).equals(service));
             if (state(task).equals("running") && (orphan || !isUpToDate(task) || !keepsTasks(task.path("NodeID")))) {
                 setStatus(task, "shutdown", "shutdown", "");
                 if (!orphan

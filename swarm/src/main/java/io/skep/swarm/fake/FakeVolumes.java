@@ -27,7 +27,7 @@ final class FakeVolumes {
         if (parts.length == 1) {
             ObjectNode response = EngineJson.object();
             ArrayNode list = response.putArray("Volumes");
-            store.list(KIND).forEach(each -> list.add(toApiJson(each)));
+            store.list(KIND).forEach(volume -> list.add(toApiJson(volume)));
             return FakeResponse.ok(response);
         } else if (parts[1].equals("create")) {
             return create(idPrefix, body);

@@ -50,7 +50,7 @@ record LegacyContainer(
                         isRunning,
                         hostConfig.path("RestartPolicy").path("Name").asString(""),
                         ObservedValues.texts(hostConfig.path("Binds")).stream()
-                                .anyMatch(bind -> bind.startsWith(ContainerDocument.CERTIFICATES_BIND)),
+                                .anyMatch(bind -> bind.startsWith(LegacyContainerSpec.CERTIFICATES_BIND)),
                         hostConfig.path("PortBindings").properties().stream()
                                 .flatMap(port -> port.getValue()
                                         .valueStream()

@@ -119,7 +119,7 @@ public final class LegacyImporter {
         Entries defaults = NonDefaultValues.withDefaults(LegacySchema.BLOCK, Entries.NONE);
         // Set advertise_addr only if the container advertises an address other than the host's default.
         String advertised = containers.getFirst().arguments().address();
-        boolean isDefaultAddress = advertised.equals(AdvertiseAddress.of(context, host, Entries.NONE));
+        boolean isDefaultAddress = advertised.equals(AdvertiseAddress.resolve(context, host, Entries.NONE));
         Entries spec = isDefaultAddress ? defaults : defaults.with(LegacySchema.ADVERTISE, Values.text(advertised));
         RefreshTarget target = new RefreshTarget(address, Optional.of(spec), Optional.empty(), outputs(containers));
         Entries observed =

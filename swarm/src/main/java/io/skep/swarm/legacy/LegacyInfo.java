@@ -20,13 +20,13 @@ import tools.jackson.databind.node.MissingNode;
  * @param error why the query failed; empty if it succeeded
  * @param role {@code primary} or {@code replica}
  */
-public record LegacyInfo(String error, String role, String strategy, List<Engine> engines) {
+public record LegacyInfo(String error, String role, String strategy, List<ClusterEngine> engines) {
 
     private static final Pattern ENGINE = Pattern.compile(" (\\S.*)");
     private static final int COMMAND_NOT_FOUND = 127;
 
     /** An engine in the cluster. */
-    public record Engine(String name, String address, String status) {}
+    public record ClusterEngine(String name, String address, String status) {}
 
     public LegacyInfo {
         engines = List.copyOf(engines);
@@ -67,7 +67,7 @@ public record LegacyInfo(String error, String role, String strategy, List<Engine
             return failed("its response is not that of a legacy swarm manager");
         }
         TreeMap<String, String> fields = new TreeMap<>();
-        List<Engine> engines = new ArrayList<>();
+        List<ClusterEngine> engines = new ArrayList<>();
         for (JsonNode pair : status) {
             String name = pair.path(0).asString("");
             String value = pair.path(1).asString("");
@@ -75,10 +75,10 @@ public record LegacyInfo(String error, String role, String strategy, List<Engine
             if (!name.startsWith(" ")) {
                 fields.put(name, value);
             } else if (!name.startsWith("  ") && engine.matches()) {
-                engines.add(new Engine(engine.group(1), value, ""));
+                engines.add(new ClusterEngine(engine.group(1), value, ""));
             } else if (name.endsWith(" Status") && !engines.isEmpty()) {
-                Engine last = engines.removeLast();
-                engines.add(new Engine(last.name(), last.address(), value));
+                ClusterEngine last = engines.removeLast();
+                engines.add(new ClusterEngine(last.name(), last.address(), value));
             }
         }
         return new LegacyInfo("", fields.getOrDefault("Role", "primary"), fields.getOrDefault("Strategy", ""), engines);

@@ -142,9 +142,9 @@ final class LegacyRefresher {
         // The advertised address does not matter for a resource that is no longer configured.
         Optional<String> address = target.desired().isEmpty()
                 ? Optional.empty()
-                : Optional.of(AdvertiseAddress.of(context, target.address().as("host"), target.spec()));
+                : Optional.of(AdvertiseAddress.resolve(context, target.address().as("host"), target.spec()));
         for (LegacyContainer container : owned.values()) {
-            differences.addAll(ContainerDocument.findDeviations(container));
+            differences.addAll(LegacyContainerSpec.findDeviations(container));
             boolean advertiseDiffers = address.isPresent()
                     && (!address.get().equals(container.arguments().address())
                             || (container.role() == LegacyRole.MANAGER

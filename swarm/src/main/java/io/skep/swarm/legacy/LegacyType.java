@@ -45,11 +45,11 @@ public final class LegacyType implements ResourceType {
      *
      * @param host the host's address
      * @param body the block's values, conforming to {@link LegacySchema#BLOCK}
-     * @param needs the dependencies of the host's block; the discovery URL may contain other hosts' addresses
+     * @param dependsOn the dependencies of the host's block; the discovery URL may contain other hosts' addresses
      * @param location the block's source location
      */
-    public static Resource resource(Address host, Entries body, SortedSet<Address> needs, String location) {
-        TreeSet<Address> dependencies = new TreeSet<>(needs);
+    public static Resource resource(Address host, Entries body, SortedSet<Address> dependsOn, String location) {
+        TreeSet<Address> dependencies = new TreeSet<>(dependsOn);
         dependencies.addAll(List.of(host, host.as("engine")));
         Entries spec =
                 body.with(LegacySchema.RUNNING, Values.bool(true)).with(LegacySchema.UNLIKE, Values.texts(List.of()));

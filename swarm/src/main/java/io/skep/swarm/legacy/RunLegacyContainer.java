@@ -47,33 +47,33 @@ public record RunLegacyContainer(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
         Entries desired = context.resolve(spec);
-        ContainerDocument document =
-                ContainerDocument.of(role(), desired, AdvertiseAddress.of(context, address.as("host"), desired));
+        LegacyContainerSpec containerSpec =
+                LegacyContainerSpec.of(role(), desired, AdvertiseAddress.resolve(context, address.as("host"), desired));
         Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
         List<String> differences =
-                existing.isEmpty() ? List.of() : findDifferences(context, engine, document, existing.get());
+                existing.isEmpty() ? List.of() : findDifferences(context, engine, containerSpec, existing.get());
         boolean keepExisting = existing.isPresent() && differences.isEmpty();
         if (!keepExisting) {
             // Pull the image before removing the running container.
-            LegacyImage.ensurePresent(context, engine, document.image());
+            LegacyImage.ensurePresent(context, engine, containerSpec.image());
         }
         if (existing.isPresent() && !keepExisting) {
             context.progress("Recreating the container because " + String.join("; ", differences));
             RemoveLegacyContainer.remove(engine, existing.get());
         }
-        String id = keepExisting ? existing.get().id() : create(context, engine, document);
+        String id = keepExisting ? existing.get().id() : create(context, engine, containerSpec);
         if (!keepExisting || !existing.get().running()) {
             engine.post(ApiPath.to("/containers", id, "start"));
             verifyStaysRunning(context, engine, id);
         }
         Entries outputs = Entries.NONE.with(role().idOutput(), Values.text(id));
         return role() == LegacyRole.MANAGER
-                ? outputs.with("endpoint", Values.text(LegacyRefresher.endpoint(document.arguments())))
+                ? outputs.with("endpoint", Values.text(LegacyRefresher.endpoint(containerSpec.arguments())))
                 : outputs;
     }
 
     private List<String> findDifferences(
-            ApplyContext context, EngineApi engine, ContainerDocument document, LegacyContainer existing)
+            ApplyContext context, EngineApi engine, LegacyContainerSpec containerSpec, LegacyContainer existing)
             throws RemoteException {
         Optional<String> foreignReason =
                 LegacyContainers.foreignReason(existing, role(), context.ownership(), context.outputs(address));
@@ -84,14 +84,14 @@ public record RunLegacyContainer(
                             + "` to remove it",
                     false);
         }
-        return document.differencesFrom(existing);
+        return containerSpec.differencesFrom(existing);
     }
 
-    private String create(ApplyContext context, EngineApi engine, ContainerDocument document)
+    private String create(ApplyContext context, EngineApi engine, LegacyContainerSpec containerSpec)
             throws RemoteException, InterruptedException {
         return engine.post(
                         ApiPath.to("/containers/create").with("name", role().containerName()),
-                        document.createRequest(context.ownership(), address))
+                        containerSpec.createRequest(context.ownership(), address))
                 .path("Id")
                 .asString("");
     }

@@ -23,7 +23,7 @@ final class LogParser implements MultiplexedStream.FrameListener {
     private static final String TASK_ID_PREFIX = "com.docker.swarm.task.id=";
     private static final char SPACE = ' ';
 
-    private final Consumer<LogLine> lines;
+    private final Consumer<LogLine> lineConsumer;
     private final Map<String, LogLine> partialLines = new LinkedHashMap<>();
     private final LineAssembler ttyAssembler;
     private final boolean framed;
@@ -33,10 +33,10 @@ final class LogParser implements MultiplexedStream.FrameListener {
      *
      * @param tty whether the tasks print to a TTY, in which case only a line feed marks the end of a message
      */
-    LogParser(boolean tty, Consumer<LogLine> lines) {
+    LogParser(boolean tty, Consumer<LogLine> lineConsumer) {
         this.framed = !tty;
-        this.lines = lines;
-        this.ttyAssembler = new LineAssembler((channel, text) -> lines.accept(parseMessage(channel, text)));
+        this.lineConsumer = lineConsumer;
+        this.ttyAssembler = new LineAssembler((channel, text) -> lineConsumer.accept(parseMessage(channel, text)));
     }
 
     @Override
@@ -70,7 +70,7 @@ final class LogParser implements MultiplexedStream.FrameListener {
 
     private void emit(LogLine line) {
         String text = new String(line.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-        lines.accept(new LogLine(
+        lineConsumer.accept(new LogLine(
                 line.timestamp(),
                 line.taskId(),
                 line.channel(),

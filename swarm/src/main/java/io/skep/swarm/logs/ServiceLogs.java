@@ -29,9 +29,9 @@ public final class ServiceLogs {
     private static final int MAX_ATTEMPTS = 20;
 
     private final ReadContext context;
-    private final Pace pace;
-    private final Request request;
-    private final Listener listener;
+    private final Pace clock;
+    private final LogRequest request;
+    private final LogListener listener;
     private final Map<String, Instant> lastDelivered = new HashMap<>();
     private Optional<Instant> newestTimestamp = Optional.empty();
     private int failedAttempts;
@@ -42,10 +42,10 @@ public final class ServiceLogs {
      * @param tail the number of most recent lines per task, or {@code all}
      * @param since the time to start at, or empty to start at the beginning
      */
-    public record Request(String service, boolean follow, String tail, Optional<Instant> since) {}
+    public record LogRequest(String service, boolean follow, String tail, Optional<Instant> since) {}
 
     /** Receives log lines and notices. */
-    public interface Listener {
+    public interface LogListener {
 
         /**
          * Receives a line that a task printed at {@code timestamp}. {@code taskName} has the form {@code web.2@delta}.
@@ -56,9 +56,9 @@ public final class ServiceLogs {
         void onNotice(String text);
     }
 
-    public ServiceLogs(ReadContext context, Pace pace, Request request, Listener listener) {
+    public ServiceLogs(ReadContext context, Pace clock, LogRequest request, LogListener listener) {
         this.context = context;
-        this.pace = pace;
+        this.clock = clock;
         this.request = request;
         this.listener = listener;
     }
@@ -95,7 +95,7 @@ public final class ServiceLogs {
                 recordInterruption(ErrorText.of(e));
             }
             firstAttempt = false;
-            pace.pause(RETRY_DELAY);
+            clock.pause(RETRY_DELAY);
         }
     }
 
@@ -128,13 +128,13 @@ public final class ServiceLogs {
 
     private void streamFrom(EngineReader manager, ObjectNode service, Map<String, Instant> alreadyDelivered)
             throws RemoteException, InterruptedException {
-        boolean terminal = service.path("Spec")
+        boolean tty = service.path("Spec")
                 .path("TaskTemplate")
                 .path("ContainerSpec")
                 .path("TTY")
                 .asBoolean(false);
         TaskNames names = new TaskNames(context, manager);
-        LogParser parser = new LogParser(terminal, line -> deliver(line, names, alreadyDelivered));
+        LogParser parser = new LogParser(tty, line -> deliver(line, names, alreadyDelivered));
         ApiPath path = ApiPath.to("/services", service.path("ID").asString(""), "logs")
                 .with("stdout", "1")
                 .with("stderr", "1")
@@ -149,7 +149,7 @@ public final class ServiceLogs {
             manager.streamOutput(
                     since.map(start -> path.with("since", "%d.%09d".formatted(start.getEpochSecond(), start.getNano())))
                             .orElse(path),
-                    terminal,
+                    tty,
                     FOREVER,
                     parser);
             complete = true;

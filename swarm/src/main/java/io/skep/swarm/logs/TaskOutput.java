@@ -24,13 +24,13 @@ public final class TaskOutput {
     /** Returns the task's last lines. Fails only if the stream breaks before any line was read. */
     public static List<String> tail(EngineReader manager, ObjectNode service, String taskId)
             throws RemoteException, InterruptedException {
-        boolean terminal = service.path("Spec")
+        boolean tty = service.path("Spec")
                 .path("TaskTemplate")
                 .path("ContainerSpec")
                 .path("TTY")
                 .asBoolean(false);
         List<String> lines = new ArrayList<>();
-        LogParser parser = new LogParser(terminal, line -> {
+        LogParser parser = new LogParser(tty, line -> {
             if (line.taskId().equals(taskId)) {
                 // Omit a long line instead of truncating it: a truncated secret would no longer be recognized and
                 // redacted.
@@ -47,7 +47,7 @@ public final class TaskOutput {
                 .with("timestamps", "1")
                 .with("tail", Integer.toString(MAX_LINES));
         try {
-            manager.streamOutput(path, terminal, TIMEOUT, parser);
+            manager.streamOutput(path, tty, TIMEOUT, parser);
         } catch (RemoteException failure) {
             if (lines.isEmpty()) {
                 throw failure;

@@ -35,7 +35,7 @@ public final class AdoptionCheck {
      * @param idOrName the ID or name that the user gave
      * @param idOutput the name of the output that holds the ID
      */
-    public static Observed of(
+    public static Observed readForImport(
             ResourceType type,
             ReadContext context,
             RefreshTarget target,

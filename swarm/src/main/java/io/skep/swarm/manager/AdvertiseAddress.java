@@ -24,13 +24,13 @@ public final class AdvertiseAddress {
      *
      * @param nodeSpec the node's spec, with all values known
      */
-    public static String of(ReadContext context, Address host, Entries nodeSpec)
+    public static String resolve(ReadContext context, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         Optional<String> configured = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
         if (configured.isPresent()) {
             return HostAddresses.isIpLiteral(configured.get())
                     ? configured.get()
-                    : HostAddresses.of(context, host).resolve(NodeAddresses.ADVERTISE, configured.get());
+                    : HostAddresses.read(context, host).resolve(NodeAddresses.ADVERTISE, configured.get());
         }
         String address = defaultAddress(context, host)
                 .orElseThrow(() -> new RemoteException(

@@ -23,7 +23,7 @@ public final class ForcedCluster {
     public static ObjectNode initRequest(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        ObjectNode document = NodeAddresses.of(context, host, nodeSpec).document();
+        ObjectNode document = NodeAddresses.of(context, host, nodeSpec).toRequestBody();
         new DocumentWriter(desired, document)
                 .texts("default_addr_pool", "DefaultAddrPool")
                 .number("subnet_size", "SubnetSize")
@@ -42,7 +42,7 @@ public final class ForcedCluster {
     }
 
     /** Returns only the address attributes of a node's spec. */
-    public static Entries addresses(Entries nodeSpec) {
+    public static Entries addressAttributes(Entries nodeSpec) {
         return NodeAddresses.addressAttributes(nodeSpec);
     }
 

@@ -42,7 +42,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
     }
 
     /** Reads the addresses from the host. */
-    static HostAddresses of(ReadContext context, Address host) throws RemoteException, InterruptedException {
+    static HostAddresses read(ReadContext context, Address host) throws RemoteException, InterruptedException {
         CommandResult output = context.connectReadOnly(host).look(SHOW_ADDRESSES);
         List<InterfaceAddress> addresses = new ArrayList<>();
         output.stdout().lines().forEach(line -> {
@@ -60,7 +60,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
     }
 
     boolean contains(String address) {
-        return addresses.stream().anyMatch(each -> each.address().equals(address));
+        return addresses.stream().anyMatch(candidate -> candidate.address().equals(address));
     }
 
     /** Returns whether the text is an IP address rather than an interface name or a subnet. */
@@ -75,12 +75,12 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
         }
         Optional<Cidr> subnet = Cidr.parseIpv4(text);
         Optional<String> found = addresses.stream()
-                .filter(each -> subnet.isPresent()
-                        ? Cidr.parseIpv4(each.address())
+                .filter(candidate -> subnet.isPresent()
+                        ? Cidr.parseIpv4(candidate.address())
                                         .filter(subnet.get()::contains)
                                         .isPresent()
-                                && !each.isDockerBridge()
-                        : each.device().equals(text))
+                                && !candidate.isDockerBridge()
+                        : candidate.device().equals(text))
                 .map(InterfaceAddress::address)
                 .findFirst();
         if (found.isEmpty() && addresses.isEmpty() && subnet.isEmpty()) {
@@ -91,7 +91,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
                 host + ": " + attribute + " = \"" + text
                         + "\" does not match any address of the host. Its addresses are: "
                         + addresses.stream()
-                                .map(each -> each.address() + " (" + each.device() + ")")
+                                .map(candidate -> candidate.address() + " (" + candidate.device() + ")")
                                 .collect(Collectors.joining(", ")),
                 false));
     }

@@ -33,8 +33,8 @@ public final class HostEngines {
     }
 
     /** Returns a client that can modify the engine, reusing the API version that {@code reader} has negotiated. */
-    static EngineApi api(ApplyContext context, Address address, EngineReader known)
+    static EngineApi api(ApplyContext context, Address address, EngineReader reader)
             throws RemoteException, InterruptedException {
-        return new EngineApi(address.label(), context.connect(address.as("host")), known);
+        return new EngineApi(address.label(), context.connect(address.as("host")), reader);
     }
 }

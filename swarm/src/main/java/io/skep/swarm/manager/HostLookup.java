@@ -20,7 +20,7 @@ public final class HostLookup {
     public static Optional<Address> find(ReadContext context, String name) {
         return find(context.outputs("host").keySet(), name)
                 .or(() -> context.findByOutput("host", "name", name).stream()
-                        .filter(host -> !host.isFormer())
+                        .filter(host -> !host.isDeposed())
                         .findFirst());
     }
 

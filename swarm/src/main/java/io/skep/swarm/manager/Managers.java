@@ -51,12 +51,12 @@ public final class Managers {
     private record Successor(Address host) {}
 
     /** An operation performed through a manager. It must be safe to repeat through another manager. */
-    public interface Operation<T> {
+    public interface ManagerOperation<T> {
         T run(EngineApi manager) throws RemoteException, InterruptedException;
     }
 
     /** Reads a resource through a manager. */
-    public interface Query {
+    public interface ResourceReader {
         Observed read(EngineReader manager) throws RemoteException, InterruptedException;
     }
 
@@ -66,13 +66,13 @@ public final class Managers {
      * <p>The manager that served the previous read is tried first, because a search costs an engine more than most
      * reads and waits for every unresponsive manager.
      */
-    public static Observed read(ReadContext context, Query query) throws InterruptedException {
+    public static Observed read(ReadContext context, ResourceReader reader) throws InterruptedException {
         Optional<SearchResult.Reached> cached = context.cache().get(SearchResult.Reached.class);
         if (cached.isPresent()) {
             try {
                 // Accept only a result that found the resource. A demoted manager answers a network query with an empty
                 // result instead of an error.
-                if (query.read(cached.get().engine()) instanceof Observed.Present present) {
+                if (reader.read(cached.get().engine()) instanceof Observed.Present present) {
                     return present;
                 }
             } catch (RemoteException _) {
@@ -87,7 +87,7 @@ public final class Managers {
             case SearchResult.Reached reached -> {
                 context.cache().put(reached);
                 try {
-                    yield query.read(reached.engine());
+                    yield reader.read(reached.engine());
                 } catch (RemoteException error) {
                     yield new Observed.Unreachable(ErrorText.of(error));
                 }
@@ -152,7 +152,7 @@ public final class Managers {
      * Runs an operation through a manager. After a retryable failure, tries the next manager. If all of them fail,
      * retries for a while, because no manager serves requests during a leader election.
      */
-    public static <T> T execute(ApplyContext context, Operation<T> operation)
+    public static <T> T execute(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
         return context.poll(
                 ELECTION_TIMEOUT,
@@ -161,7 +161,7 @@ public final class Managers {
     }
 
     /** Runs an operation through the first manager that can complete it, trying each manager at most once. */
-    public static <T> T executeOnce(ApplyContext context, Operation<T> operation)
+    public static <T> T executeOnce(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
         RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", false);
         for (Address host : candidateHosts(context)) {
@@ -223,7 +223,7 @@ public final class Managers {
 
     /** Returns the hosts that a demoted manager considers to be managers. They may have been promoted outside skep. */
     private static List<Address> successors(ReadContext context, Membership demoted) {
-        return demoted.manager()
+        return demoted.isManager()
                 ? List.of()
                 : demoted.managers().stream()
                         .flatMap(address -> context.findByOutput("node", "address", address).stream())
@@ -255,7 +255,7 @@ public final class Managers {
     private static Optional<String> unusableReason(ReadContext context, Address host, Membership membership) {
         if (membership.isLocked()) {
             return Optional.of(Autolock.lockedMessage(host));
-        } else if (!membership.manager()) {
+        } else if (!membership.isManager()) {
             String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
             return Optional.of(host.label() + " is not currently a manager (" + membership.state() + ")" + detail);
         }

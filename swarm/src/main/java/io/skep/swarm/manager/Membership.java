@@ -12,7 +12,7 @@ import tools.jackson.databind.node.MissingNode;
  *
  * @param state one of {@code inactive}, {@code pending}, {@code active}, {@code error} and {@code locked}
  * @param nodeId the node ID; empty if the engine is in no swarm
- * @param manager whether the engine serves the swarm's control API
+ * @param isManager whether the engine serves the swarm's control API
  * @param clusterId the swarm's ID; empty unless the engine is a manager
  * @param error the engine's error message; empty if there is none
  * @param managers the addresses of the managers that the engine last knew of, without ports
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.MissingNode;
 public record Membership(
         String state,
         String nodeId,
-        boolean manager,
+        boolean isManager,
         String clusterId,
         String error,
         List<String> managers,
@@ -62,7 +62,7 @@ public record Membership(
      */
     public static Membership ofManager(EngineReader engine) throws RemoteException, InterruptedException {
         Membership membership = of(engine);
-        if (!membership.manager() || membership.isLeaderless()) {
+        if (!membership.isManager() || membership.isLeaderless()) {
             throw new RemoteException(engine.host() + " is no longer a working manager of the swarm", true);
         }
         return membership;
@@ -104,7 +104,7 @@ public record Membership(
      * it is in.
      */
     public boolean isLeaderless() {
-        return manager && clusterId.isEmpty();
+        return isManager && clusterId.isEmpty();
     }
 
     public boolean isActive() {

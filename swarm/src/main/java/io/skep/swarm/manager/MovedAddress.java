@@ -25,7 +25,7 @@ public final class MovedAddress {
             throws RemoteException, InterruptedException {
         String advertised = membership.address();
         // The only manager keeps working with its old address, and it could not leave and rejoin anyway.
-        boolean soleManager = membership.manager() && membership.managers().size() <= 1;
+        boolean soleManager = membership.isManager() && membership.managers().size() <= 1;
         if (!membership.isActive() || advertised.isEmpty() || soleManager) {
             return false;
         }
@@ -39,7 +39,7 @@ public final class MovedAddress {
                         .isPresent()) {
             return false;
         }
-        HostAddresses current = HostAddresses.of(context, host);
+        HostAddresses current = HostAddresses.read(context, host);
         return !current.addresses().isEmpty()
                 && (configured.isPresent()
                         ? !current.resolve(NodeAddresses.ADVERTISE, configured.get())

@@ -39,11 +39,11 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
             throws RemoteException, InterruptedException {
         Optional<String> listen = Values.textOf(nodeSpec, LISTEN);
         Optional<String> dataPath = Values.textOf(nodeSpec, DATA_PATH);
-        String advertise = AdvertiseAddress.of(context, host, nodeSpec);
+        String advertise = AdvertiseAddress.resolve(context, host, nodeSpec);
         if (listen.isEmpty() && dataPath.isEmpty()) {
             return new NodeAddresses(DEFAULT_LISTEN_ADDRESS, advertise, Optional.empty());
         }
-        HostAddresses hostAddresses = HostAddresses.of(context, host);
+        HostAddresses hostAddresses = HostAddresses.read(context, host);
         return new NodeAddresses(
                 listen.isEmpty() ? DEFAULT_LISTEN_ADDRESS : hostAddresses.resolveWithPort(LISTEN, listen.get()),
                 advertise,
@@ -59,7 +59,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
     }
 
     /** Returns a new request body that contains the address fields for initializing or joining a swarm. */
-    public ObjectNode document() {
+    public ObjectNode toRequestBody() {
         ObjectNode document = EngineJson.object();
         document.put("ListenAddr", listen);
         document.put("AdvertiseAddr", advertise);

@@ -33,7 +33,7 @@ public final class StaleMember {
                 // The host may still list itself from when it was a manager.
                 .filter(address -> !address.equals(membership.address()))
                 .toList();
-        if (membership.manager() || otherManagers.isEmpty()) {
+        if (membership.isManager() || otherManagers.isEmpty()) {
             return false;
         }
         for (String address : otherManagers) {
@@ -64,7 +64,7 @@ public final class StaleMember {
      */
     private static boolean isInSwarm(ReadContext context, Membership membership, Optional<String> clusterId)
             throws RemoteException, InterruptedException {
-        if (membership.manager()) {
+        if (membership.isManager()) {
             return clusterId.filter(membership.clusterId()::equals).isPresent();
         }
         return clusterId.isPresent()

@@ -99,8 +99,8 @@ public final class ConfigNetworks {
         List<Resource> configNetworks = resources.values().stream()
                 .filter(resource -> resource.address().kind().equals(KIND))
                 .toList();
-        for (Resource each : configNetworks) {
-            resources.put(each.address(), withResolvedHosts(each, resources));
+        for (Resource configNetwork : configNetworks) {
+            resources.put(configNetwork.address(), withResolvedHosts(configNetwork, resources));
         }
         resources.replaceAll((address, resource) ->
                 address.kind().equals("network") ? withConfigDependencies(resource, configNetworks) : resource);
@@ -110,10 +110,10 @@ public final class ConfigNetworks {
         Optional<String> configFrom = Values.textOf(network.spec(), NetworkDocument.CONFIG_FROM);
         TreeSet<Address> dependencies = new TreeSet<>(network.dependencies());
         configNetworks.stream()
-                .filter(each -> configFrom
-                        .filter(name(each.address(), each.spec())::equals)
+                .filter(configNetwork -> configFrom
+                        .filter(name(configNetwork.address(), configNetwork.spec())::equals)
                         .isPresent())
-                .forEach(each -> dependencies.add(each.address()));
+                .forEach(configNetwork -> dependencies.add(configNetwork.address()));
         return withDependencies(network, dependencies);
     }
 
@@ -121,7 +121,7 @@ public final class ConfigNetworks {
         List<Address> hosts = new ArrayList<>(hosts(resource.spec()));
         if (resource.spec().get(ConfigNetworkSchema.HOSTS) instanceof Value.Nothing) {
             resources.keySet().stream()
-                    .filter(each -> each.kind().equals("node"))
+                    .filter(address -> address.kind().equals("node"))
                     .forEach(node -> hosts.add(node.as("host")));
         }
         TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());

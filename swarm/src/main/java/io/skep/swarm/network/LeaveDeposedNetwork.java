@@ -126,7 +126,7 @@ public record LeaveDeposedNetwork(Address address) implements Step {
         }
         throw new RemoteException(
                 "Service "
-                        + service.map(each -> each.path("Spec").path("Name").asString(""))
+                        + service.map(found -> found.path("Spec").path("Name").asString(""))
                                 .orElse(id) + " did not detach from the deposed network "
                         + ObjectNames.dockerName(address) + ". Its update state is " + state + ": "
                         + status.path("Message").asString(""),

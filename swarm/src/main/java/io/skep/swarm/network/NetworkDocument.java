@@ -58,10 +58,10 @@ final class NetworkDocument {
     }
 
     /** Returns the swarm-scoped networks that match an Engine API filter. */
-    static List<ObjectNode> listFiltered(EngineReader manager, String filter, String text)
+    static List<ObjectNode> listFiltered(EngineReader manager, String filter, String value)
             throws RemoteException, InterruptedException {
         return listSwarmScoped(
-                manager, ApiPath.to("/networks").withFilters(new TreeMap<>(Map.of(filter, List.of(text)))));
+                manager, ApiPath.to("/networks").withFilters(new TreeMap<>(Map.of(filter, List.of(value)))));
     }
 
     /** Returns the ingress network, if there is one. */

@@ -50,12 +50,12 @@ public final class NetworkImporter {
         if (defaultGateway(body).equals(Values.textOf(body, "gateway"))) {
             body = body.with("gateway", Value.NOTHING);
         }
-        List<String> unsupported = new ArrayList<>(UnsupportedFields.fields(
+        List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
                 settings(network),
                 settings(NetworkDocument.createRequest(address, observed, new Ownership("", ""))),
                 IGNORED_PATHS));
         Entries desired = NetworkDocument.normalize(NonDefaultValues.withDefaults(NetworkSchema.SCHEMA, body));
-        unsupported.addAll(UnsupportedFields.differences(NetworkSchema.SCHEMA, desired, observed));
+        unsupported.addAll(UnsupportedFields.describeDifferences(NetworkSchema.SCHEMA, desired, observed));
         return new AdoptedResource(address, NetworkSchema.SCHEMA, body, Networks.id(network), unsupported);
     }
 

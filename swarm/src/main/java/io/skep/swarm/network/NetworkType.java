@@ -79,7 +79,7 @@ public final class NetworkType implements ResourceType {
     @Override
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
-        return Optional.of(AdoptionCheck.of(
+        return Optional.of(AdoptionCheck.readForImport(
                 this,
                 context,
                 target,
@@ -132,10 +132,10 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext plan) {
+    public List<Step> planSteps(Change change, PlanContext context) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateNetwork(address, after));
-            case Change.Delete delete -> removeSteps(delete, plan);
+            case Change.Delete delete -> removeSteps(delete, context);
             // The planner passes the delete and the create of a replacement as separate changes.
             case Change.Replace _ -> List.of();
             // Every attribute forces replacement, so there is no in-place update.
@@ -143,27 +143,27 @@ public final class NetworkType implements ResourceType {
         };
     }
 
-    private static List<Step> removeSteps(Change.Delete delete, PlanContext plan) {
+    private static List<Step> removeSteps(Change.Delete delete, PlanContext context) {
         Address address = delete.address();
-        boolean hasSuccessor = switch (plan.change(address)) {
+        boolean hasSuccessor = switch (context.change(address)) {
             case Change.Delete _, Change.Forget _ -> false;
             // If the replacement destroys first, this delete may still be for an older, deposed network. Its values
             // then differ from those of the network being replaced, because no two networks have the same subnets.
             case Change.Replace replace ->
                 replace.createBeforeDestroy() || !replace.before().equals(delete.before());
             case Change.Create _, Change.Update _, Change.NoOp _ ->
-                plan.spec(address).isPresent();
+                context.spec(address).isPresent();
         };
         if (hasSuccessor) {
             return List.of(new LeaveDeposedNetwork(address), new RemoveDeposedNetwork(address));
         }
-        if (delete.isDeposed() && !(plan.change(address) instanceof Change.Replace)) {
+        if (delete.isDeposed() && !(context.change(address) instanceof Change.Replace)) {
             // The network was deposed for a replacement that is no longer in the topology, so services have no network
             // to move to.
             return List.of(new RemoveDeposedNetwork(address));
         }
         boolean wasIngress = Values.boolOf(delete.before(), "ingress").orElse(false);
-        boolean replacedByIngress = plan.change(address) instanceof Change.Replace replace
+        boolean replacedByIngress = context.change(address) instanceof Change.Replace replace
                 && Values.boolOf(replace.after(), "ingress").orElse(false);
         return wasIngress && !replacedByIngress
                 ? List.of(new RemoveNetwork(address), new RestoreIngress(address))

@@ -41,7 +41,7 @@ public final class Networks {
             }
         }
         Set<String> deposedIds = deposedIds(context, address);
-        List<ObjectNode> candidates = candidates(manager, address.current()).stream()
+        List<ObjectNode> candidates = candidates(manager, address.withoutDeposedSuffix()).stream()
                 .filter(network -> !deposedIds.contains(id(network)))
                 .toList();
         Optional<ObjectNode> found = candidates.stream()
@@ -86,8 +86,8 @@ public final class Networks {
     /** Returns the IDs of a resource's deposed networks that are still in the state. */
     static Set<String> deposedIds(ReadContext context, Address address) {
         Set<String> ids = new HashSet<>();
-        context.outputs(address.kind()).forEach((each, outputs) -> {
-            if (each.isFormer() && each.current().equals(address)) {
+        context.outputs(address.kind()).forEach((instance, outputs) -> {
+            if (instance.isDeposed() && instance.withoutDeposedSuffix().equals(address)) {
                 Values.textOf(outputs, NetworkType.ID).ifPresent(ids::add);
             }
         });
@@ -106,11 +106,11 @@ public final class Networks {
         }
         // An imported network has no ownership labels.
         return context.outputs(address.kind()).entrySet().stream()
-                .filter(each -> each.getKey().current().equals(address))
-                .anyMatch(each -> OwnerLabels.unmanagedReason(
+                .filter(stored -> stored.getKey().withoutDeposedSuffix().equals(address))
+                .anyMatch(stored -> OwnerLabels.unmanagedReason(
                                 network.path("Labels"),
                                 context.ownership(),
-                                each.getValue(),
+                                stored.getValue(),
                                 NetworkType.ID,
                                 id(network))
                         .isEmpty());

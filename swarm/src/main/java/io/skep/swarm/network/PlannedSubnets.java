@@ -16,27 +16,27 @@ import java.util.Optional;
  *
  * @param explicit whether the topology sets the subnets. Otherwise the swarm allocates them.
  * @param subnets the subnets, or an empty list if the swarm has not allocated them yet
- * @param countUsable the number of usable IPv4 addresses in the subnets
+ * @param usableAddresses the number of usable IPv4 addresses in the subnets
  */
-public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsable) {
+public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAddresses) {
 
     /** Returns the subnets of an overlay network that uses the default IPAM driver, or empty for any other network. */
-    public static Optional<PlannedSubnets> of(PlanContext plan, Address network) {
-        Entries spec = plan.spec(network).orElse(Entries.NONE);
+    public static Optional<PlannedSubnets> of(PlanContext context, Address network) {
+        Entries spec = context.spec(network).orElse(Entries.NONE);
         boolean defaultOverlay =
                 isUnsetOrEquals(spec, "driver", "overlay") && isUnsetOrEquals(spec, "ipam_driver", "default");
         if (!defaultOverlay) {
             return Optional.empty();
         }
         List<Entries> pools = AddressPools.of(spec);
-        boolean retained = !(plan.change(network) instanceof Change.Replace);
+        boolean retained = !(context.change(network) instanceof Change.Replace);
         boolean explicit = !pools.isEmpty();
-        if (!explicit && retained && plan.observed(network) instanceof Observed.Present(Entries values, Entries _)) {
+        if (!explicit && retained && context.observed(network) instanceof Observed.Present(Entries values, Entries _)) {
             pools = AddressPools.of(values);
         }
         long usableAddresses = 0;
         for (Entries pool : pools) {
-            Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(each -> !each.isIpv6());
+            Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(cidr -> !cidr.isIpv6());
             if (subnet.isPresent()) {
                 usableAddresses +=
                         countAddresses(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
@@ -53,7 +53,7 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long countUsa
         return String.join(
                 " and ",
                 subnets.stream()
-                        .filter(each -> !each.isIpv6())
+                        .filter(cidr -> !cidr.isIpv6())
                         .map(Cidr::toString)
                         .toList());
     }

@@ -39,7 +39,7 @@ public final class NodeImporter {
     }
 
     /** Returns the node as the {@code swarm} block of its host. */
-    public static AdoptedResource of(ObjectNode node, Address host) {
+    public static AdoptedResource toResource(ObjectNode node, Address host) {
         Entries observed = new ObservedValues()
                 .text("role", node.path("Spec").path("Role"))
                 .text("availability", node.path("Spec").path("Availability"))

@@ -130,7 +130,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         return Cluster.initializedOn(context)
                 .map(host -> context.observed(host.as("node")))
                 .filter(observed -> observed instanceof Observed.Present(Entries values, var _)
-                        && Values.textOf(values, NodeDocument.FORMER_ADDRESS).isPresent())
+                        && Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent())
                 .isPresent();
     }
 

@@ -112,10 +112,10 @@ final class NodeRefresher {
 
     private static Entries withStaleAddress(Entries values, ObjectNode entry, LocalView localView) {
         Optional<String> staleAddress = localView instanceof LocalView.Reported(Membership membership)
-                ? StaleAddress.of(entry, membership)
+                ? StaleAddress.detect(entry, membership)
                 : Optional.empty();
         return staleAddress
-                .map(address -> values.with(NodeDocument.FORMER_ADDRESS, Values.text(address)))
+                .map(address -> values.with(NodeDocument.STALE_ADDRESS, Values.text(address)))
                 .orElse(values);
     }
 
@@ -148,11 +148,11 @@ final class NodeRefresher {
                         : reached.engine().find(NodeDocument.path(membership.nodeId()));
                 Optional<String> clusterId = Optional.of(reached.membership().clusterId());
                 if (entry.isPresent()) {
-                    yield present(entry.get(), target, localView);
+                    yield observeMember(entry.get(), target, localView);
                 }
                 yield StaleMember.isStale(context, membership, clusterId)
                         ? new Observed.Absent()
-                        : foreign(target.address(), membership);
+                        : observeForeign(target.address(), membership);
             }
         };
     }
@@ -171,12 +171,12 @@ final class NodeRefresher {
                                 || isStoredNode
                                 || StaleMember.isStale(context, membership, Optional.empty())
                         ? new Observed.Absent()
-                        : foreign(node, membership);
+                        : observeForeign(node, membership);
             }
         };
     }
 
-    private static Observed present(ObjectNode entry, RefreshTarget target, LocalView localView) {
+    private static Observed observeMember(ObjectNode entry, RefreshTarget target, LocalView localView) {
         return new Observed.Present(
                 withStaleAddress(NodeDocument.observedValues(entry, true, false, target), entry, localView),
                 NodeDocument.outputs(entry));
@@ -195,7 +195,7 @@ final class NodeRefresher {
         };
     }
 
-    private static Observed foreign(Address node, Membership membership) {
+    private static Observed observeForeign(Address node, Membership membership) {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
         return new Observed.Foreign(node.label() + " is in a swarm that skep did not create ("
                 + membership.state() + detail

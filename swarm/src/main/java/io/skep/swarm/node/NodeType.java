@@ -81,7 +81,10 @@ public final class NodeType implements ResourceType {
                     NodeDocument.EXCLUSIVE,
                     new Type.Bool(),
                     "Whether to remove node labels that the topology does not set."),
-            optional("data_path_addr", new Type.Text(), "The address for overlay (data path) traffic, in the format of advertise_addr.")
+            optional(
+                            "data_path_addr",
+                            new Type.Text(),
+                            "The address for overlay (data path) traffic, in the format of advertise_addr.")
                     .replacing());
 
     private static final Schema SCHEMA = Schema.of(
@@ -93,7 +96,7 @@ public final class NodeType implements ResourceType {
                             .replacing(),
                     optional(NodeDocument.LOCKED, new Type.Bool(), "Whether the manager is locked."),
                     optional(
-                            NodeDocument.FORMER_ADDRESS,
+                            NodeDocument.STALE_ADDRESS,
                             new Type.Text(),
                             "An address that the node still advertises but no longer has."),
                     optional(

@@ -176,6 +176,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     private boolean hasDifference(String path) {
-        return change.differences().stream().anyMatch(each -> each.path().equals(path));
+        return change.differences().stream()
+                .anyMatch(difference -> difference.path().equals(path));
     }
 }

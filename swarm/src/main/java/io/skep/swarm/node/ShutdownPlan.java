@@ -42,11 +42,11 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
      * Returns why the hosts must not be shut down and what to do instead, without a final period. Returns empty if the
      * shutdown is safe.
      */
-    public Optional<String> refusal() {
+    public Optional<String> refusalReason() {
         List<ObjectNode> managers =
                 drain.nodes().stream().filter(NodeDocument::isManager).toList();
         List<ObjectNode> remaining =
-                managers.stream().filter(each -> !isSelected(each)).toList();
+                managers.stream().filter(manager -> !isSelected(manager)).toList();
         long reachable = remaining.stream().filter(NodeDocument::isReachable).count();
         boolean losesQuorum = remaining.size() < managers.size() && reachable <= managers.size() / 2;
         // The only manager may be unavailable for the duration of a restart.
@@ -57,9 +57,9 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
                             ? "Bring the other managers back online first"
                             : "To stop all hosts together, run the command with -all"));
         }
-        return nodesToDrain.isEmpty() || drain.refusals().isEmpty()
+        return nodesToDrain.isEmpty() || drain.refusalReasons().isEmpty()
                 ? Optional.empty()
-                : Optional.of(String.join("; ", drain.refusals())
+                : Optional.of(String.join("; ", drain.refusalReasons())
                         + ". To drain the nodes anyway, run `skep drain` with -force first");
     }
 
@@ -80,7 +80,7 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
             steps.addAll(DrainOperations.drainSteps(List.of(node), surge, false));
         }
         String id = drain.selected().getOrDefault(node, "");
-        if (drain.nodes().stream().anyMatch(each -> id(each).equals(id) && NodeDocument.isManager(each))) {
+        if (drain.nodes().stream().anyMatch(entry -> id(entry).equals(id) && NodeDocument.isManager(entry))) {
             steps.add(new CheckQuorum(node));
         }
         return steps;

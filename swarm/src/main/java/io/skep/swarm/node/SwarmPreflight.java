@@ -134,7 +134,7 @@ public final class SwarmPreflight {
         List<Address> stopped = managers.stream()
                 .filter(host -> context.observed(host).isStopped())
                 .toList();
-        boolean destroyedWhileOff = managers.stream()
+        boolean allGoneOrBeingDestroyed = managers.stream()
                 .allMatch(host -> context.observed(host) instanceof Observed.Absent
                         || (stopped.contains(host) && change(host) instanceof Change.Delete));
         boolean mayRecover = !steps(UnlockNode.class).isEmpty()
@@ -143,7 +143,7 @@ public final class SwarmPreflight {
                         .anyMatch(change ->
                                 HOST_LEVEL_KINDS.contains(change.address().kind())
                                         && (change instanceof Change.Update || change instanceof Change.Create));
-        if (destroyedWhileOff || mayRecover) {
+        if (allGoneOrBeingDestroyed || mayRecover) {
             return List.of();
         }
         String advice = stopped.isEmpty() ? "Bring a manager back online" : "Start the managers with `skep start -all`";

@@ -46,11 +46,12 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         Map<Address, ObjectNode> candidates = reachableManagers(context, managers);
         Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(context, name));
         Map.Entry<Address, ObjectNode> selected = candidates.entrySet().stream()
-                .filter(each -> requestedHost.isEmpty()
+                .filter(candidate -> requestedHost.isEmpty()
                         || requestedAddress
-                                .filter(each.getKey().as("host")::equals)
+                                .filter(candidate.getKey().as("host")::equals)
                                 .isPresent())
-                .filter(each -> requestedHost.isPresent() || managers.size() == 1 || !isLeader(each.getValue()))
+                .filter(candidate ->
+                        requestedHost.isPresent() || managers.size() == 1 || !isLeader(candidate.getValue()))
                 .findFirst()
                 .orElseThrow(() -> new UserError(requestedHost
                                 .map(name -> name + " is not a reachable manager. ")
@@ -58,7 +59,7 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
                         + "Reachable managers: "
                         + candidates.keySet().stream().map(Address::label).toList() + "."));
         Address address = selected.getKey();
-        ObjectNode entry = selected.getValue();
+        ObjectNode managerNode = selected.getValue();
         String unlockKey = manager.getObject(ApiPath.to("/swarm/unlockkey"))
                 .path("UnlockKey")
                 .asString("");
@@ -67,9 +68,13 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
                 context.ownership().lineage(),
                 reached.membership().clusterId(),
                 address.label(),
-                entry.path("ID").asString(""),
-                entry.path("Status").path("Addr").asString(""),
-                entry.path("Description").path("Engine").path("EngineVersion").asString(""),
+                managerNode.path("ID").asString(""),
+                managerNode.path("Status").path("Addr").asString(""),
+                managerNode
+                        .path("Description")
+                        .path("Engine")
+                        .path("EngineVersion")
+                        .asString(""),
                 createdAt,
                 !unlockKey.isEmpty(),
                 unlockKey,
@@ -141,23 +146,24 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         Map<Address, ObjectNode> candidates = new TreeMap<>();
         context.outputs("node")
                 .forEach((address, outputs) -> managers.stream()
-                        .filter(entry -> Values.textOf(outputs, "node_id")
-                                .filter(id -> id.equals(entry.path("ID").asString("")))
+                        .filter(managerNode -> Values.textOf(outputs, "node_id")
+                                .filter(id -> id.equals(managerNode.path("ID").asString("")))
                                 .isPresent())
-                        .filter(entry -> entry.path("ManagerStatus")
+                        .filter(managerNode -> managerNode
+                                .path("ManagerStatus")
                                 .path("Reachability")
                                 .asString("")
                                 .equals("reachable"))
-                        .forEach(entry -> candidates.put(address, entry)));
+                        .forEach(managerNode -> candidates.put(address, managerNode)));
         return candidates;
     }
 
-    private static boolean isLeader(ObjectNode entry) {
-        return entry.path("ManagerStatus").path("Leader").asBoolean(false);
+    private static boolean isLeader(ObjectNode managerNode) {
+        return managerNode.path("ManagerStatus").path("Leader").asBoolean(false);
     }
 
-    private static String describeNode(ObjectNode entry) {
-        return entry.path("Description").path("Hostname").asString("?") + " ("
-                + entry.path("Spec").path("Role").asString("") + ")";
+    private static String describeNode(ObjectNode node) {
+        return node.path("Description").path("Hostname").asString("?") + " ("
+                + node.path("Spec").path("Role").asString("") + ")";
     }
 }

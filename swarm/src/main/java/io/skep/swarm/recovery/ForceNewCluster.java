@@ -56,7 +56,7 @@ public record ForceNewCluster(
         Membership before = context.poll(
                 TIMEOUT,
                 host.label() + ": the engine does not report that it is a manager",
-                () -> Optional.of(requireUnlocked(Membership.of(engine))).filter(Membership::manager));
+                () -> Optional.of(requireUnlocked(Membership.of(engine))).filter(Membership::isManager));
         requireExpectedNode(before);
         if (before.isLeaderless()) {
             requireNotAutolocked(context, engine);
@@ -68,7 +68,7 @@ public record ForceNewCluster(
                 TIMEOUT,
                 host.label() + ": the swarm still has no leader",
                 () -> Optional.of(Membership.of(engine))
-                        .filter(current -> current.manager() && !current.isLeaderless()));
+                        .filter(current -> current.isManager() && !current.isLeaderless()));
         Optional<String> conflictingClusterId = Cluster.id(context).filter(id -> !id.equals(after.clusterId()));
         if (conflictingClusterId.isPresent()) {
             throw new RemoteException(

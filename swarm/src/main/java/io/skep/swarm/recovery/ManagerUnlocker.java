@@ -23,10 +23,10 @@ public final class ManagerUnlocker {
     /**
      * The outcome for all managers.
      *
-     * @param unlocked how many were locked and are unlocked now
+     * @param unlockedCount how many were locked and are unlocked now
      * @param failures one message for each manager that rejected the key or could not be reached
      */
-    public record UnlockResult(int unlocked, List<String> failures) {}
+    public record UnlockResult(int unlockedCount, List<String> failures) {}
 
     private ManagerUnlocker() {}
 
@@ -40,7 +40,7 @@ public final class ManagerUnlocker {
             HostAccess hostAccess, Function<Address, String> keyProvider, Consumer<Address> onUnlocked)
             throws InterruptedException {
         List<String> failures = new ArrayList<>();
-        int unlocked = 0;
+        int unlockedCount = 0;
         for (Address manager : hostAccess.readContext().findByOutput("node", "role", "manager")) {
             try {
                 EngineApi engine = HostEngines.api(hostAccess.connect(manager.as("host")), manager);
@@ -49,15 +49,15 @@ public final class ManagerUnlocker {
                             ApiPath.to("/swarm/unlock"),
                             EngineJson.object().put("UnlockKey", keyProvider.apply(manager)));
                     onUnlocked.accept(manager);
-                    unlocked++;
+                    unlockedCount++;
                 }
-            } catch (EngineError rejected) {
+            } catch (EngineError e) {
                 failures.add(manager.label() + ": the manager rejected the unlock key in " + Autolock.KEY_VARIABLE
-                        + " (" + rejected.engineMessage() + ")");
-            } catch (RemoteException unreachable) {
-                failures.add(String.valueOf(unreachable.getMessage()));
+                        + " (" + e.engineMessage() + ")");
+            } catch (RemoteException e) {
+                failures.add(String.valueOf(e.getMessage()));
             }
         }
-        return new UnlockResult(unlocked, List.copyOf(failures));
+        return new UnlockResult(unlockedCount, List.copyOf(failures));
     }
 }

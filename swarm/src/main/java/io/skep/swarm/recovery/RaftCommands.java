@@ -94,12 +94,12 @@ final class RaftCommands {
 
     /** Returns a command that copies the directory while the engine is running. */
     static Command copy(String dataRoot, String timestamp) {
-        return script(COPY_SCRIPT, dataRoot, copyPath(dataRoot, timestamp));
+        return scriptCommand(COPY_SCRIPT, dataRoot, copyPath(dataRoot, timestamp));
     }
 
     /** Returns a command that stops the engine, archives the directory and restarts the engine. */
     static Command pack(String dataRoot) {
-        return script(PACK_SCRIPT, dataRoot, backupArchivePath(dataRoot));
+        return scriptCommand(PACK_SCRIPT, dataRoot, backupArchivePath(dataRoot));
     }
 
     /**
@@ -107,7 +107,8 @@ final class RaftCommands {
      * engine.
      */
     static Command unpack(String dataRoot, String sha256, String timestamp) {
-        return script(UNPACK_SCRIPT, dataRoot, restoreArchivePath(dataRoot), sha256, copyPath(dataRoot, timestamp));
+        return scriptCommand(
+                UNPACK_SCRIPT, dataRoot, restoreArchivePath(dataRoot), sha256, copyPath(dataRoot, timestamp));
     }
 
     /** Returns a command that removes the backup archive from the host. */
@@ -142,13 +143,13 @@ final class RaftCommands {
         return readOnly("grep", "-q", "ENCRYPTED", dataRoot + "/swarm/certificates/swarm-node.key");
     }
 
-    private static Command script(String script, String... words) {
-        String[] argv = new String[words.length + 4];
+    private static Command scriptCommand(String script, String... args) {
+        String[] argv = new String[args.length + 4];
         argv[0] = "sh";
         argv[1] = "-c";
         argv[2] = script;
         argv[3] = "sh";
-        System.arraycopy(words, 0, argv, 4, words.length);
+        System.arraycopy(args, 0, argv, 4, args.length);
         return mutating(argv).withTimeout(TIMEOUT);
     }
 }

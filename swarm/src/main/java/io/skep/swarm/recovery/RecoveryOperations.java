@@ -63,7 +63,7 @@ public final class RecoveryOperations {
                 host,
                 nodeId,
                 fixedSwarmSettings(state),
-                ForcedCluster.addresses(storedSpec(state, host.as("node"))));
+                ForcedCluster.addressAttributes(storedSpec(state, host.as("node"))));
     }
 
     /** Returns the path under the engine's data root from which a backup archive is downloaded. */

@@ -44,8 +44,8 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
 
     /** Selects the highest exact position, unless another manager's file names prove that its log is longer. */
     private static Survivor selectBest(List<Survivor> survivors) {
-        Optional<Survivor> bestExact = furthest(survivors, true, RaftPosition.BY_TERM);
-        Optional<Survivor> bestEstimated = furthest(survivors, false, RaftPosition.BY_INDEX);
+        Optional<Survivor> bestExact = mostAdvanced(survivors, true, RaftPosition.BY_TERM);
+        Optional<Survivor> bestEstimated = mostAdvanced(survivors, false, RaftPosition.BY_INDEX);
         return Stream.of(bestExact, bestEstimated)
                 .flatMap(Optional::stream)
                 .reduce((exact, estimated) ->
@@ -53,7 +53,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
                 .orElseThrow();
     }
 
-    private static Optional<Survivor> furthest(
+    private static Optional<Survivor> mostAdvanced(
             List<Survivor> survivors, boolean exact, Comparator<RaftPosition> comparator) {
         return survivors.stream()
                 .filter(survivor -> survivor.position().isExact() == exact)

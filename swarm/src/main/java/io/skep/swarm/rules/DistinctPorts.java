@@ -40,15 +40,17 @@ public final class DistinctPorts implements OrderRule {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, List<PortClaim>> claimsByPort = new HashMap<>();
         for (Address service : context.desiredAddresses("service")) {
-            boolean submitted = !submitSteps(graph, service).isEmpty();
+            boolean isCreatedOrUpdated = !createOrUpdateSteps(graph, service).isEmpty();
             for (PortClaim claim : claims(
                     service,
-                    submitted ? context.spec(service).orElse(Entries.NONE) : observedValues(context, service))) {
+                    isCreatedOrUpdated
+                            ? context.spec(service).orElse(Entries.NONE)
+                            : observedValues(context, service))) {
                 List<PortClaim> others = claimsByPort.computeIfAbsent(claim.port(), _ -> new ArrayList<>());
                 others.stream()
                         .filter(claim::conflictsWith)
-                        .filter(other -> submitted
-                                || !submitSteps(graph, other.service()).isEmpty())
+                        .filter(other -> isCreatedOrUpdated
+                                || !createOrUpdateSteps(graph, other.service()).isEmpty())
                         .findFirst()
                         .ifPresent(other -> errors.add(duplicatePortError(context, other, claim)));
                 others.add(claim);
@@ -81,7 +83,7 @@ public final class DistinctPorts implements OrderRule {
             StepGraph graph, PortClaim held, Map<String, List<PortClaim>> claimsByPort) {
         return claimsByPort.getOrDefault(held.port(), List.of()).stream()
                 .filter(held::conflictsWith)
-                .flatMap(claim -> submitSteps(graph, claim.service()).stream())
+                .flatMap(claim -> createOrUpdateSteps(graph, claim.service()).stream())
                 .toList();
     }
 
@@ -90,7 +92,7 @@ public final class DistinctPorts implements OrderRule {
     }
 
     /** Returns the steps that create or update a service, or none if the plan leaves it unchanged. */
-    private static List<Node> submitSteps(StepGraph graph, Address service) {
+    private static List<Node> createOrUpdateSteps(StepGraph graph, Address service) {
         return graph.steps(service).stream()
                 .filter(node -> node.step() instanceof CreateService || node.step() instanceof UpdateService)
                 .toList();
@@ -112,10 +114,10 @@ public final class DistinctPorts implements OrderRule {
         return claims;
     }
 
-    private static Diagnostic duplicatePortError(PlanContext context, PortClaim first, PortClaim other) {
+    private static Diagnostic duplicatePortError(PlanContext context, PortClaim first, PortClaim second) {
         return Diagnostic.error(
                         "Duplicate published port",
-                        context.describe(first.service()) + " and " + context.describe(other.service())
+                        context.describe(first.service()) + " and " + context.describe(second.service())
                                 + " both publish " + first.port() + ".")
                 .withHint("Change the port of one of the services, and include both in the plan.");
     }

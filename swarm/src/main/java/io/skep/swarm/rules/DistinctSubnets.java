@@ -23,33 +23,36 @@ public final class DistinctSubnets implements OrderRule {
     private record NetworkSubnet(Address network, Cidr subnet, boolean explicit) {}
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext plan) {
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<NetworkSubnet> networkSubnets = new ArrayList<>();
-        for (Address network : plan.desiredAddresses("network")) {
-            PlannedSubnets.of(plan, network)
+        for (Address network : context.desiredAddresses("network")) {
+            PlannedSubnets.of(context, network)
                     .ifPresent(subnets -> subnets.subnets()
-                            .forEach(each -> networkSubnets.add(new NetworkSubnet(network, each, subnets.explicit()))));
+                            .forEach(candidate ->
+                                    networkSubnets.add(new NetworkSubnet(network, candidate, subnets.explicit()))));
         }
         networkSubnets.sort((first, other) -> first.subnet().compareTo(other.subnet()));
         List<Diagnostic> diagnostics = new ArrayList<>();
         Optional<NetworkSubnet> widest = Optional.empty();
-        for (NetworkSubnet each : networkSubnets) {
-            Optional<NetworkSubnet> overlapping = widest.filter(other ->
-                    other.subnet().overlaps(each.subnet()) && !other.network().equals(each.network()));
-            overlapping.ifPresent(other -> diagnostics.add(overlapError(plan, other, each)));
-            if (widest.filter(other -> other.subnet().contains(each.subnet())).isEmpty()) {
-                widest = Optional.of(each);
+        for (NetworkSubnet candidate : networkSubnets) {
+            Optional<NetworkSubnet> overlapping =
+                    widest.filter(other -> other.subnet().overlaps(candidate.subnet())
+                            && !other.network().equals(candidate.network()));
+            overlapping.ifPresent(other -> diagnostics.add(overlapError(context, other, candidate)));
+            if (widest.filter(other -> other.subnet().contains(candidate.subnet()))
+                    .isEmpty()) {
+                widest = Optional.of(candidate);
             }
         }
-        diagnostics.addAll(checkDefaultPools(plan, networkSubnets));
+        diagnostics.addAll(checkDefaultPools(context, networkSubnets));
         return diagnostics;
     }
 
-    private static Diagnostic overlapError(PlanContext plan, NetworkSubnet first, NetworkSubnet other) {
+    private static Diagnostic overlapError(PlanContext context, NetworkSubnet first, NetworkSubnet second) {
         return Diagnostic.error(
                         "Subnets overlap",
-                        plan.describe(first.network()) + " and " + plan.describe(other.network())
-                                + " have overlapping subnets: " + first.subnet() + " and " + other.subnet() + ".")
+                        context.describe(first.network()) + " and " + context.describe(second.network())
+                                + " have overlapping subnets: " + first.subnet() + " and " + second.subnet() + ".")
                 .withHint(
                         "Change the subnet of one of the networks, or omit it so that the swarm allocates a free one.");
     }
@@ -58,17 +61,18 @@ public final class DistinctSubnets implements OrderRule {
      * Warns about explicit subnets inside the swarm's default address pool. The swarm may allocate the same subnet to
      * another network that is created first.
      */
-    private static List<Diagnostic> checkDefaultPools(PlanContext plan, List<NetworkSubnet> networkSubnets) {
-        List<Cidr> pools = Values.textsOf(plan.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
-                .flatMap(text -> Cidr.parse(text).stream())
-                .toList();
+    private static List<Diagnostic> checkDefaultPools(PlanContext context, List<NetworkSubnet> networkSubnets) {
+        List<Cidr> pools =
+                Values.textsOf(context.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
+                        .flatMap(text -> Cidr.parse(text).stream())
+                        .toList();
         List<Diagnostic> diagnostics = new ArrayList<>();
-        for (NetworkSubnet each : networkSubnets) {
+        for (NetworkSubnet candidate : networkSubnets) {
             for (Cidr pool : pools) {
-                if (each.explicit() && pool.overlaps(each.subnet())) {
+                if (candidate.explicit() && pool.overlaps(candidate.subnet())) {
                     diagnostics.add(Diagnostic.error(
                                     "Subnet overlaps the default address pool",
-                                    plan.describe(each.network()) + " has the subnet " + each.subnet()
+                                    context.describe(candidate.network()) + " has the subnet " + candidate.subnet()
                                             + ", which overlaps the swarm's default_addr_pool " + pool
                                             + ". The swarm may allocate it to a network without a subnet first.")
                             .asWarning()

@@ -63,13 +63,14 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
     PlannedQuorum atStartOf(StepGraph graph, Node step) {
         TreeSet<Address> unlocked = new TreeSet<>(managers);
         unlocked.removeIf(manager -> graph.steps(manager).stream()
-                .noneMatch(each -> each.step() instanceof UnlockNode && graph.comesAfter(step, each)));
+                .noneMatch(managerStep ->
+                        managerStep.step() instanceof UnlockNode && graph.comesAfter(step, managerStep)));
         return with(unlocked);
     }
 
     /** Returns the number of reachable managers other than the given one. */
     long countReachableExcept(Address node) {
-        return reachable.stream().filter(each -> !each.equals(node)).count();
+        return reachable.stream().filter(manager -> !manager.equals(node)).count();
     }
 
     /** Returns whether the swarm keeps its quorum while the given manager is down. */

@@ -76,11 +76,11 @@ public final class SubnetCapacity implements OrderRule {
             PlanContext context, String network, PlannedSubnets subnets, AddressDemand demand, long loadBalancers) {
         long prefixLength = Values.longOf(context.spec(Cluster.ADDRESS).orElse(Entries.NONE), "subnet_size")
                 .orElse(DEFAULT_PREFIX_LENGTH);
-        boolean subnetKnown = subnets.countUsable() > 0;
+        boolean subnetKnown = subnets.usableAddresses() > 0;
         if (!subnetKnown && !subnets.subnets().isEmpty()) {
             return Optional.empty(); // An IPv6 subnet is always large enough.
         }
-        long capacity = subnetKnown ? subnets.countUsable() : usableAddresses(prefixLength);
+        long capacity = subnetKnown ? subnets.usableAddresses() : usableAddresses(prefixLength);
         long needed = demand.tasks() + demand.surge() + demand.virtualIps() + loadBalancers + 1;
         if (needed * 4 < capacity * 3) {
             return Optional.empty();

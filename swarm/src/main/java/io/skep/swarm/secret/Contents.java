@@ -24,7 +24,7 @@ public final class Contents {
     static Optional<ObjectNode> findByName(EngineReader manager, ContentKind kind, String name)
             throws RemoteException, InterruptedException {
         return manager.list(kind.listPath()).stream()
-                .filter(each -> name(each).equals(name))
+                .filter(object -> name(object).equals(name))
                 .findFirst();
     }
 
@@ -32,7 +32,7 @@ public final class Contents {
     static Optional<ObjectNode> findByNameOrId(EngineReader manager, ContentKind kind, String nameOrId)
             throws RemoteException, InterruptedException {
         return manager.list(kind.listPath()).stream()
-                .filter(each -> name(each).equals(nameOrId) || id(each).equals(nameOrId))
+                .filter(object -> name(object).equals(nameOrId) || id(object).equals(nameOrId))
                 .findFirst();
     }
 
@@ -61,9 +61,9 @@ public final class Contents {
     private static boolean isAdopted(ReadContext context, Address address, ObjectNode object) {
         return OwnerLabels.address(labels(object)).isEmpty()
                 && context.outputs(address.kind()).entrySet().stream()
-                        .filter(each -> each.getKey().current().equals(address))
-                        .anyMatch(each ->
-                                foreignReason(object, context, each.getValue()).isEmpty());
+                        .filter(stored -> stored.getKey().withoutDeposedSuffix().equals(address))
+                        .anyMatch(stored -> foreignReason(object, context, stored.getValue())
+                                .isEmpty());
     }
 
     /** Returns why this topology does not own the object, or empty if it does. */
@@ -123,7 +123,7 @@ public final class Contents {
         }
         List<String> ids = new ArrayList<>();
         context.outputs(kind.keyword()).forEach((instance, outputs) -> {
-            if (instance.isFormer() && instance.current().equals(address)) {
+            if (instance.isDeposed() && instance.withoutDeposedSuffix().equals(address)) {
                 Values.textOf(outputs, ContentKind.ID).ifPresent(ids::add);
             }
         });

@@ -56,7 +56,7 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
         Entries body = NON_DEFAULTS.filter(ServiceSchema.SCHEMA, observed).with("wait", Value.NOTHING);
         Map<String, String> networkIds = new TreeMap<>();
         NetworkMapper.ids(service).forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
-        List<String> unsupported = new ArrayList<>(UnsupportedFields.fields(
+        List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
                 service.path("Spec"),
                 ServiceDocument.patch(
                         EngineJson.object(),
@@ -66,7 +66,8 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
                         new Ownership("", "")),
                 ENGINE_MANAGED_FIELDS));
         Entries desired = ServiceDocument.normalize(NonDefaultValues.withDefaults(ServiceSchema.SCHEMA, body));
-        unsupported.addAll(UnsupportedFields.differences(ServiceSchema.SCHEMA, desired, observe(service, desired)));
+        unsupported.addAll(
+                UnsupportedFields.describeDifferences(ServiceSchema.SCHEMA, desired, observe(service, desired)));
         return new AdoptedResource(
                 address, ServiceSchema.SCHEMA, body, service.path("ID").asString(""), unsupported);
     }

@@ -118,7 +118,7 @@ public final class ServiceType implements ResourceType {
                                         context,
                                         NetworkMapper.references(target.spec()),
                                         NetworkMapper.ids(service.get())),
-                                ServiceReferences.byId(context, target.spec())),
+                                ServiceReferences.contentReferencesById(context, target.spec())),
                         OwnerLabels.keepImportedFlag(
                                 target.outputs(),
                                 outputs(service.get().path("ID").asString(""), name)));
@@ -157,7 +157,7 @@ public final class ServiceType implements ResourceType {
     @Override
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
-        return Optional.of(AdoptionCheck.of(
+        return Optional.of(AdoptionCheck.readForImport(
                 this,
                 context,
                 target,
@@ -181,7 +181,8 @@ public final class ServiceType implements ResourceType {
                         service.path("Spec").path("Labels"),
                         context.ownership(),
                         kind(),
-                        outputs(service.path("ID").asString(""),
+                        outputs(
+                                service.path("ID").asString(""),
                                 service.path("Spec").path("Name").asString(""))));
     }
 

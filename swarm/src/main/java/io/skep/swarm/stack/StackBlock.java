@@ -13,9 +13,9 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeFiles;
+import io.skep.swarm.compose.ComposeNormalizer;
 import io.skep.swarm.compose.ComposeReader;
 import io.skep.swarm.compose.ComposeSchema;
-import io.skep.swarm.compose.ComposeValues;
 import io.skep.swarm.compose.ComposeVariables;
 import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.FilePaths;
@@ -111,7 +111,7 @@ public final class StackBlock implements BlockType {
                 new ComposeVariables(environment, block.files().environment(), Map.of()),
                 FilePaths.directoryOf(paths.getFirst()),
                 composeLocation);
-        Mapping model = new ComposeValues(block.diagnostics(), reader.differences())
+        Mapping model = new ComposeNormalizer(block.diagnostics(), reader.differences())
                 .normalize(new ComposeFiles(reader).load(paths, variables, composeLocation));
         ComposeSchema.validate(model, ServiceKeys.all(), block.diagnostics());
         if (!block.diagnostics().hasErrors()

@@ -30,7 +30,7 @@ final class SubnetUsageCounter {
             String id = network.path("Id").asString("");
             for (JsonNode pool : network.path("IPAM").path("Config")) {
                 String subnet = pool.path("Subnet").asString("");
-                Optional<Cidr> cidr = Cidr.parse(subnet).filter(each -> !each.isIpv6());
+                Optional<Cidr> cidr = Cidr.parse(subnet).filter(parsed -> !parsed.isIpv6());
                 if (cidr.isPresent()) {
                     usages.add(new SubnetUsage(
                             network.path("Name").asString(""),

@@ -63,7 +63,7 @@ public final class SwarmStatusReader {
         for (ObjectNode node : nodes) {
             String id = node.path("ID").asString("");
             Optional<Address> host = Optional.ofNullable(hosts.get(id));
-            JsonNode manager = node.path("ManagerStatus");
+            JsonNode managerStatus = node.path("ManagerStatus");
             JsonNode description = node.path("Description");
             String state = node.path("Status").path("State").asString("unknown");
             statuses.add(new NodeStatus(
@@ -71,9 +71,9 @@ public final class SwarmStatusReader {
                     description.path("Hostname").asString("?"),
                     host,
                     node.path("Spec").path("Role").asString("").equals("manager"),
-                    manager.path("Leader").asBoolean(false),
-                    manager.isMissingNode()
-                            || manager.path("Reachability").asString("").equals("reachable"),
+                    managerStatus.path("Leader").asBoolean(false),
+                    managerStatus.isMissingNode()
+                            || managerStatus.path("Reachability").asString("").equals("reachable"),
                     state,
                     node.path("Spec").path("Availability").asString(""),
                     description.path("Engine").path("EngineVersion").asString(""),
@@ -127,7 +127,7 @@ public final class SwarmStatusReader {
             statuses.add(new ServiceStatus(
                     spec.path("Name").asString(""),
                     ServiceType.isManaged(context, service),
-                    TaskCounts.mode(spec.path("Mode")),
+                    TaskCounts.modeName(spec.path("Mode")),
                     TaskCounts.actualCount(spec.path("Mode"), serviceTasks),
                     TaskCounts.desiredCount(spec.path("Mode"), serviceTasks),
                     service.path("UpdateStatus").path("State").asString(""),
@@ -135,7 +135,7 @@ public final class SwarmStatusReader {
                             .path("ContainerSpec")
                             .path("Image")
                             .asString(""),
-                    TaskCounts.mode(spec.path("Mode")).endsWith("job")
+                    TaskCounts.modeName(spec.path("Mode")).endsWith("job")
                             ? TaskFailures.NONE
                             : TaskFailures.of(serviceTasks, context.now())));
         }

@@ -9,7 +9,7 @@ final class TaskCounts {
 
     private TaskCounts() {}
 
-    static String mode(JsonNode mode) {
+    static String modeName(JsonNode mode) {
         if (mode.has("ReplicatedJob")) {
             return "replicated-job";
         }
@@ -20,7 +20,7 @@ final class TaskCounts {
     }
 
     static long actualCount(JsonNode mode, List<ObjectNode> tasks) {
-        String state = mode(mode).endsWith("job") ? "complete" : "running";
+        String state = modeName(mode).endsWith("job") ? "complete" : "running";
         return tasks.stream()
                 .filter(task -> desiredState(task).equals(state) && state(task).equals(state))
                 .count();
@@ -31,7 +31,7 @@ final class TaskCounts {
      * run.
      */
     static long desiredCount(JsonNode mode, List<ObjectNode> tasks) {
-        return switch (mode(mode)) {
+        return switch (modeName(mode)) {
             case "replicated" -> mode.path("Replicated").path("Replicas").asLong(1);
             case "replicated-job" ->
                 mode.path("ReplicatedJob").path("TotalCompletions").asLong(1);

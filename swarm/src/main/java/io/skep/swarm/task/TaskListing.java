@@ -83,14 +83,14 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     private static TaskInfo toTaskInfo(
             JsonNode task, Map<String, String> services, Map<String, String> nodes, Map<String, Address> hosts) {
         JsonNode status = task.path("Status");
-        String node = task.path("NodeID").asString("");
-        String service = task.path("ServiceID").asString("");
+        String nodeId = task.path("NodeID").asString("");
+        String serviceId = task.path("ServiceID").asString("");
         return new TaskInfo(
                 task.path("ID").asString(""),
-                services.getOrDefault(service, service),
+                services.getOrDefault(serviceId, serviceId),
                 task.path("Slot").asLong(0),
-                nodes.getOrDefault(node, node),
-                Optional.ofNullable(hosts.get(node)),
+                nodes.getOrDefault(nodeId, nodeId),
+                Optional.ofNullable(hosts.get(nodeId)),
                 status.path("State").asString("unknown"),
                 task.path("DesiredState").asString(""),
                 parseTimestamp(status.path("Timestamp").asString("")),

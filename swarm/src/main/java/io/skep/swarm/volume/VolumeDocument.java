@@ -125,8 +125,8 @@ final class VolumeDocument {
 
     private static List<Entries> readTopologies(JsonNode documents) {
         List<Entries> topologies = new ArrayList<>();
-        documents.forEach(each -> topologies.add(
-                new ObservedValues().map("segments", each.path("Segments")).entries()));
+        documents.forEach(document -> topologies.add(
+                new ObservedValues().map("segments", document.path("Segments")).entries()));
         return topologies;
     }
 

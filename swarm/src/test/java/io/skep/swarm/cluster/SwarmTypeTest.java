@@ -206,7 +206,7 @@ class SwarmTypeTest {
         engine.answers(
                 Command.readOnly("getent", "ahostsv4", "a.example.org"),
                 new CommandResult(0, "10.0.0.10     STREAM a.example.org\n10.0.0.10     DGRAM\n", ""));
-        assertThat(AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
+        assertThat(AdvertiseAddress.resolve(context, Address.of("host", "a"), Entries.NONE))
                 .isEqualTo("10.0.0.10");
     }
 
@@ -219,7 +219,7 @@ class SwarmTypeTest {
             }
         };
         context.withHost("a", "198.51.100.7", new FakeEngine("a", "198.51.100.7"));
-        assertThat(AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
+        assertThat(AdvertiseAddress.resolve(context, Address.of("host", "a"), Entries.NONE))
                 .isEqualTo("10.1.0.5");
     }
 
@@ -230,7 +230,7 @@ class SwarmTypeTest {
         engine.answers(
                 Command.readOnly("getent", "ahostsv4", "a.example.org"),
                 new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
-        assertThatThrownBy(() -> AdvertiseAddress.of(context, Address.of("host", "a"), Entries.NONE))
+        assertThatThrownBy(() -> AdvertiseAddress.resolve(context, Address.of("host", "a"), Entries.NONE))
                 .hasMessageContaining("advertise_addr");
     }
 

@@ -69,8 +69,10 @@ class EnvFileTest {
 
     @Test
     void reports_an_invalid_line_by_number_without_its_content() {
-        assertThatThrownBy(() -> read("A=1\nhunter2 is it\n")).hasMessage("Line 2 does not have the form NAME=value. Correct it, or comment it out with #.");
-        assertThatThrownBy(() -> read("A=1\nB=\"open\n")).hasMessage("A quote on line 2 is not closed. Add the closing quote.");
+        assertThatThrownBy(() -> read("A=1\nhunter2 is it\n"))
+                .hasMessage("Line 2 does not have the form NAME=value. Correct it, or comment it out with #.");
+        assertThatThrownBy(() -> read("A=1\nB=\"open\n"))
+                .hasMessage("A quote on line 2 is not closed. Add the closing quote.");
     }
 
     @Test

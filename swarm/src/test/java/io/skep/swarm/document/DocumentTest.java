@@ -43,10 +43,11 @@ class DocumentTest {
     @Test
     void includes_the_instance_key_in_object_names() {
         assertThat(ObjectNames.dockerName(Address.of("service", "web"))).isEqualTo("web");
-        assertThat(ObjectNames.dockerName(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
-        assertThat(ObjectNames.dockerName(Address.counted("service", "web", 2))).isEqualTo("web-2");
+        assertThat(ObjectNames.dockerName(Address.ofKey("service", "web", "eu")))
+                .isEqualTo("web-eu");
+        assertThat(ObjectNames.dockerName(Address.ofIndex("service", "web", 2))).isEqualTo("web-2");
         assertThat(ObjectNames.resolveReference("network", "net[\"a\"]"))
-                .isEqualTo(Address.each("network", "net", "a"));
+                .isEqualTo(Address.ofKey("network", "net", "a"));
         assertThat(ObjectNames.resolveReference("network", "network.net")).isEqualTo(Address.of("network", "net"));
     }
 

@@ -2,7 +2,7 @@ package io.skep.swarm.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.legacy.LegacyInfo.Engine;
+import io.skep.swarm.legacy.LegacyInfo.ClusterEngine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,8 +90,8 @@ class LegacyArgumentsTest {
                         "replica",
                         "spread",
                         List.of(
-                                new Engine("alpha", "10.0.0.5:2376", "Healthy"),
-                                new Engine("(unknown)", "10.0.0.6:2376", "Pending"))));
+                                new ClusterEngine("alpha", "10.0.0.5:2376", "Healthy"),
+                                new ClusterEngine("(unknown)", "10.0.0.6:2376", "Pending"))));
         for (String response : List.of("<html>", "{}", "[]", "")) {
             assertThat(LegacyInfo.parse(response).error())
                     .isEqualTo("its response is not that of a legacy swarm manager");

@@ -151,7 +151,7 @@ class ServiceLogsTest {
         new ServiceLogs(
                         fleet.context,
                         new ScriptedPace(),
-                        new ServiceLogs.Request("web", follow, tail, since),
+                        new ServiceLogs.LogRequest("web", follow, tail, since),
                         new RecordingListener())
                 .stream();
     }
@@ -170,7 +170,7 @@ class ServiceLogsTest {
                         + "\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"web:1\",\"TTY\":" + terminal + "}}}");
     }
 
-    private final class RecordingListener implements ServiceLogs.Listener {
+    private final class RecordingListener implements ServiceLogs.LogListener {
         @Override
         public void onLine(String name, Instant at, boolean err, String text) {
             lines.add(name + (err ? " ! " : " ") + text);

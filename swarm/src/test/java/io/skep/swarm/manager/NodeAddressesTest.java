@@ -106,6 +106,6 @@ class NodeAddressesTest {
         Fleet fleet = new Fleet("a");
         fleet.engine("a")
                 .answers(Command.readOnly("ip", "-o", "addr", "show"), new CommandResult(0, IP_ADDR_OUTPUT, ""));
-        return NodeAddresses.of(fleet.context, A, nodeSpec).document();
+        return NodeAddresses.of(fleet.context, A, nodeSpec).toRequestBody();
     }
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class NetworkReplacementTest {
 
     private static final Address NET = Address.of("network", "front");
-    private static final Address DEPOSED = NET.former(1);
+    private static final Address DEPOSED = NET.deposed(1);
     private static final Entries ATTACHABLE = spec().with("attachable", Values.bool(true));
 
     private final NetworkType type = new NetworkType();

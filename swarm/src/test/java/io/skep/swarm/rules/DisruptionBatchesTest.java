@@ -110,8 +110,8 @@ class DisruptionBatchesTest {
 
     @Test
     void an_ambiguous_canary_name_must_be_given_as_an_address() {
-        Address web = Address.each("node", "web", "one");
-        Address data = Address.each("node", "data", "one");
+        Address web = Address.ofKey("node", "web", "one");
+        Address data = Address.ofKey("node", "data", "one");
         planUpgrade(web, "worker");
         planUpgrade(data, "worker");
         setUpgradeSettings(Entries.NONE.with("canary", Values.texts(List.of("one"))));

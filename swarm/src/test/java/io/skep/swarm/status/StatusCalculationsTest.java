@@ -112,7 +112,7 @@ class StatusCalculationsTest {
 
     private static String counts(String mode, List<ObjectNode> tasks) {
         ObjectNode document = objects(mode).getFirst();
-        return TaskCounts.mode(document) + " " + TaskCounts.actualCount(document, tasks) + "/"
+        return TaskCounts.modeName(document) + " " + TaskCounts.actualCount(document, tasks) + "/"
                 + TaskCounts.desiredCount(document, tasks);
     }
 

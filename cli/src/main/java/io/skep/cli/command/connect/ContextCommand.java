@@ -1,6 +1,6 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.session.ParentCommand;
+import io.skep.cli.session.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** Groups the subcommands that manage Docker CLI contexts. */
@@ -9,4 +9,4 @@ import picocli.CommandLine.Command;
         description = "Manage Docker contexts for engines with TLS.",
         footer = "  skep context create manager-1",
         subcommands = {ContextCreateCommand.class, ContextRmCommand.class})
-public final class ContextCommand extends ParentCommand {}
+public final class ContextCommand extends CommandGroup {}

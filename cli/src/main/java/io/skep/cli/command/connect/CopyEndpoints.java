@@ -80,8 +80,8 @@ final class CopyEndpoints implements AutoCloseable {
     @Override
     public void close() {
         try {
-            for (HostFiles each : openHosts.values()) {
-                each.close();
+            for (HostFiles files : openHosts.values()) {
+                files.close();
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot close a connection", e);

@@ -88,14 +88,14 @@ public final class ExecCommand implements Callable<Integer> {
 
     private ExitCode runOnHosts(CommandSession session, HostAccess access) throws InterruptedException {
         ExecReporter reporter = ExecReporter.of(session, options.output());
-        List<ParallelExec.Result> results = new ParallelExec(
+        List<ParallelExec.ExecResult> results = new ParallelExec(
                         access, options.planning().parallelism())
                 .run(
                         selectHosts(access),
                         Command.mutating(command.toArray(String[]::new)).withTimeout(TIMEOUT),
                         (host, isStderr, line) -> reporter.printHostLine(host.label(), isStderr, line));
         reporter.reportHostResults(results);
-        return results.stream().allMatch(ParallelExec.Result::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
+        return results.stream().allMatch(ParallelExec.ExecResult::isSuccess) ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
     private ExitCode runInTask(CommandSession session, HostAccess access, String serviceName)
@@ -106,9 +106,9 @@ public final class ExecCommand implements Callable<Integer> {
                         + ", which skep does not manage and cannot connect to."));
         EngineApi engine = HostEngines.api(access.connect(host), host);
         ExecReporter reporter = ExecReporter.of(session, options.output());
-        reporter.reportLocation(task.name() + " on " + host.label());
+        reporter.reportTaskLocation(task.name() + " on " + host.label());
         int exitCode = new ContainerCommand(task.containerId(), command)
-                .run(engine, (channel, line) -> reporter.printLine(host.label(), channel != Channel.OUT, line));
+                .run(engine, (channel, line) -> reporter.printTaskLine(host.label(), channel != Channel.OUT, line));
         reporter.reportTaskResult(task.name() + " on " + host.label(), exitCode);
         return exitCode == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
     }

@@ -26,19 +26,19 @@ interface ExecReporter {
     void printHostLine(String host, boolean isStderr, String text);
 
     /** Prints one output line of a command that runs in a task's container. */
-    void printLine(String host, boolean isStderr, String text);
+    void printTaskLine(String host, boolean isStderr, String text);
 
     /** Announces the task in which the command is about to run, such as {@code web.1 on worker-1}. */
-    void reportLocation(String location);
+    void reportTaskLocation(String location);
 
     /** Reports the command's result on each host. */
-    void reportHostResults(List<ParallelExec.Result> results);
+    void reportHostResults(List<ParallelExec.ExecResult> results);
 
     /** Reports the exit code of a command that ran in a task's container. */
     void reportTaskResult(String location, int exitCode);
 
     /** Human-readable output. The command's standard error and skep's own status lines go to standard error. */
-    record HumanOutput(PrintWriter out, PrintWriter err, PrintWriter data) implements ExecReporter {
+    record HumanOutput(PrintWriter out, PrintWriter err, PrintWriter dataOut) implements ExecReporter {
 
         @Override
         public synchronized void printHostLine(String host, boolean isStderr, String text) {
@@ -46,8 +46,8 @@ interface ExecReporter {
         }
 
         @Override
-        public synchronized void printLine(String host, boolean isStderr, String text) {
-            print(isStderr ? err : data, text);
+        public synchronized void printTaskLine(String host, boolean isStderr, String text) {
+            print(isStderr ? err : dataOut, text);
         }
 
         private static void print(PrintWriter writer, String text) {
@@ -56,18 +56,18 @@ interface ExecReporter {
         }
 
         @Override
-        public void reportLocation(String location) {
+        public void reportTaskLocation(String location) {
             err.println("Running in " + location + ":");
             err.flush();
         }
 
         @Override
-        public void reportHostResults(List<ParallelExec.Result> results) {
-            List<ParallelExec.Result> failed =
-                    results.stream().filter(each -> !each.isSuccess()).toList();
+        public void reportHostResults(List<ParallelExec.ExecResult> results) {
+            List<ParallelExec.ExecResult> failed =
+                    results.stream().filter(result -> !result.isSuccess()).toList();
             err.println("Succeeded on " + (results.size() - failed.size()) + " of " + results.size()
                     + (results.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
-            failed.forEach(each -> err.println("  " + each.host().label() + ": " + each.describe()));
+            failed.forEach(result -> err.println("  " + result.host().label() + ": " + result.describe()));
             err.flush();
         }
 
@@ -93,21 +93,21 @@ interface ExecReporter {
         }
 
         @Override
-        public void printLine(String host, boolean isStderr, String text) {
+        public void printTaskLine(String host, boolean isStderr, String text) {
             printHostLine(host, isStderr, text);
         }
 
         @Override
-        public void reportLocation(String location) {}
+        public void reportTaskLocation(String location) {}
 
         @Override
-        public void reportHostResults(List<ParallelExec.Result> results) {
-            results.forEach(each -> emit(JsonWriter.object()
+        public void reportHostResults(List<ParallelExec.ExecResult> results) {
+            results.forEach(result -> emit(JsonWriter.object()
                     .with("type", "ended")
-                    .with("host", each.host().label())
-                    .with("address", each.host().toString())
-                    .with("exit", each.exitCode().orElse(null))
-                    .withIf(each.exitCode().isEmpty(), "error", each.reason())));
+                    .with("host", result.host().label())
+                    .with("address", result.host().toString())
+                    .with("exit", result.exitCode().orElse(null))
+                    .withIf(result.exitCode().isEmpty(), "error", result.failureReason())));
         }
 
         @Override

@@ -63,7 +63,7 @@ public final class ScpCommand implements Callable<Integer> {
         CopyProgress progress = new CopyProgress(
                 session.skep().context().out(),
                 session.skep().context().terminal().apply(false),
-                session.skep().context().pace()::now);
+                session.skep().context().clock()::now);
         try (CopyEndpoints endpoints = new CopyEndpoints(
                 state, outputs, loaded.resolver(), new LocalFileTree(Path.of("").toAbsolutePath()))) {
             new FileCopier(endpoints::treeFor, recursive, progress)

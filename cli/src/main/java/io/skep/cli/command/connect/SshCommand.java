@@ -1,8 +1,8 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.access.SshConfig;
-import io.skep.cli.context.Checkout;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.context.VariableOptions;
 import io.skep.cli.operation.SelectedHost;
 import io.skep.plans.core.state.State;
@@ -42,7 +42,10 @@ public final class SshCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
     private String host = "";
 
-    @Parameters(index = "1..*", paramLabel = "COMMAND", description = "A command to run, after --. Default: open a shell.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "COMMAND",
+            description = "A command to run, after --. Default: open a shell.")
     private final List<String> remoteCommand = new ArrayList<>();
 
     @Mixin
@@ -50,7 +53,7 @@ public final class SshCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<State> state = Checkout.loadState(skep, variables.inputs(skep.directory()));
+        Optional<State> state = StateLocalizer.loadState(skep, variables.inputs(skep.directory()));
         SelectedHost selected = SelectedHost.find(host, state);
         new LocalPaths(skep.directory())
                 .missingGeneratedKey(selected.resourceState().outputs())

@@ -56,7 +56,7 @@ record DoctorRun(DoctorView view) {
             try {
                 ReadOnlyConnection connection = context.connectReadOnly(host);
                 HostInspection inspection = HostInspector.inspect(
-                        connection, session.skep().context().pace()::now);
+                        connection, session.skep().context().clock()::now);
                 inspections.put(name, inspection);
                 findings.addAll(checks.of(name, inspection));
                 Optional<Resource> engine =
@@ -84,12 +84,12 @@ record DoctorRun(DoctorView view) {
             }
         }
         Set<String> unreachable = findings.stream()
-                .filter(each -> each.check().equals("reach"))
+                .filter(finding -> finding.check().equals("reach"))
                 .map(Finding::host)
                 .collect(Collectors.toSet());
         new ClusterHealth(hosts.state(), context)
                 .findings().stream()
-                        .filter(each -> !unreachable.contains(each.host()))
+                        .filter(finding -> !unreachable.contains(finding.host()))
                         .forEach(findings::add);
         findings.addAll(checks.compareHosts(inspections));
         List<SwarmPort> requiredPorts = requirements.ports();
@@ -107,7 +107,7 @@ record DoctorRun(DoctorView view) {
 
     private static Optional<Finding> checkUnmanagedLegacySwarm(String name, List<LegacyStatus> legacy) {
         List<String> unmanaged = legacy.stream()
-                .filter(each -> !each.managed())
+                .filter(status -> !status.managed())
                 .map(LegacyStatus::container)
                 .toList();
         return unmanaged.isEmpty()

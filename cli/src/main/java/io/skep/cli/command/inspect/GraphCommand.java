@@ -36,7 +36,7 @@ public final class GraphCommand implements Callable<Integer> {
     private final VariableOptions variables = new VariableOptions();
 
     /** The output formats. */
-    enum Format {
+    enum GraphFormat {
         dot,
         mermaid,
         svg
@@ -48,7 +48,7 @@ public final class GraphCommand implements Callable<Integer> {
             paramLabel = "dot|mermaid|svg",
             description = "The output format. Default: dot.")
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private Format type;
+    private GraphFormat type;
 
     @Option(names = "--plan", paramLabel = "FILE", description = "Graph the steps of a saved plan.")
     private @Nullable Path plan;
@@ -79,7 +79,7 @@ public final class GraphCommand implements Callable<Integer> {
         LoadedTopology loaded = LoadedTopology.read(skep, components, variables);
         DiagnosticRenderer renderer = new DiagnosticRenderer(
                 loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
-        loaded.problems().forEach(each -> context.err().println(renderer.render(each)));
+        loaded.problems().forEach(problem -> context.err().println(renderer.render(problem)));
         return loaded.topology();
     }
 }

@@ -63,23 +63,24 @@ public final class LogsCommand implements Callable<Integer> {
     }
 
     private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
-        Pace pace = session.skep().context().pace();
+        Pace clock = session.skep().context().clock();
         Optional<Instant> start =
-                Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, pace.now()));
+                Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, clock.now()));
         String name = service.startsWith("service.") ? ObjectNames.dockerName(Address.parse(service)) : service;
         String tailLimit = tail == null ? "all" : tail.toString();
         PrintWriter out = session.skep().context().out();
         PrintWriter err = session.skep().context().err();
         new ServiceLogs(
                         access.readContext(),
-                        pace,
-                        new ServiceLogs.Request(name, follow, tailLimit, start),
+                        clock,
+                        new ServiceLogs.LogRequest(name, follow, tailLimit, start),
                         options.output().json() ? new JsonOutput(out) : new HumanOutput(out, err, timestamps))
                 .stream();
         return ExitCode.SUCCESS;
     }
 
-    private record HumanOutput(PrintWriter out, PrintWriter err, boolean timestamps) implements ServiceLogs.Listener {
+    private record HumanOutput(PrintWriter out, PrintWriter err, boolean timestamps)
+            implements ServiceLogs.LogListener {
         @Override
         public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
             PrintWriter writer = isStderr ? err : out;
@@ -94,7 +95,7 @@ public final class LogsCommand implements Callable<Integer> {
         }
     }
 
-    private record JsonOutput(PrintWriter out) implements ServiceLogs.Listener {
+    private record JsonOutput(PrintWriter out) implements ServiceLogs.LogListener {
         @Override
         public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
             String[] parts = name.split("@", 2);

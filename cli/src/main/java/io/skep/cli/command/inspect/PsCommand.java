@@ -69,7 +69,7 @@ public final class PsCommand implements Callable<Integer> {
                 .println(
                         options.output().json()
                                 ? JsonWriter.toJson(TasksJson.of(tasks))
-                                : new TasksView(session.skep().context().pace().now()).render(tasks));
+                                : new TasksView(session.skep().context().clock().now()).render(tasks));
         return ExitCode.SUCCESS;
     }
 }

@@ -88,11 +88,11 @@ public final class ShowCommand implements Callable<Integer> {
                 .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep.directory(), priceFile)));
         if (json) {
             JsonWriter.Fields document = new PlanJson(SkepVersion.NUMBER).planDocument(plan, prior);
-            cost.ifPresent(each -> document.with("costs", CostJson.of(each)));
+            cost.ifPresent(fleetCost -> document.with("costs", CostJson.of(fleetCost)));
             return JsonWriter.toJson(document);
         }
         return PlanView.render(plan, prior.map(State::outputs).orElseGet(TreeMap::new), style(), view.planDetail())
-                + cost.map(each -> CostView.render(each, style())).orElse("");
+                + cost.map(fleetCost -> CostView.render(fleetCost, style())).orElse("");
     }
 
     private AnsiStyle style() {

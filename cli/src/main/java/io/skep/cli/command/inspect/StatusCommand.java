@@ -70,7 +70,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         List<LegacyStatus> legacy = LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh));
         List<Finding> networking = new ClusterHealth(state.get(), refresh.context()).checkNetworking();
-        Instant now = session.skep().context().pace().now();
+        Instant now = session.skep().context().clock().now();
         StatusView status = new StatusView(state.get(), refresh, now, networking);
         String text = status.render(swarm, swarmError, new LegacySwarmView(legacy));
         print(

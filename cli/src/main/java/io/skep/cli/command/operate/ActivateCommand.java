@@ -77,7 +77,7 @@ public final class ActivateCommand implements Callable<Integer> {
      */
     private static String driftNote(Topology topology, List<Address> nodes) {
         List<String> drifted = nodes.stream()
-                .filter(node -> Values.textOf(DrainCommand.spec(topology, node), "availability")
+                .filter(node -> Values.textOf(DrainCommand.configuredSpec(topology, node), "availability")
                         .filter(availability -> !availability.equals("active"))
                         .isPresent())
                 .map(Address::label)

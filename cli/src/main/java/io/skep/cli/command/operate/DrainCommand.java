@@ -81,13 +81,13 @@ public final class DrainCommand implements Callable<Integer> {
                 runner.print(subjectWithVerb(operations.selected().keySet()) + " already drained. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
-            if (!operations.refusals().isEmpty() && !force) {
-                runner.refuse("Nothing was drained: " + String.join("; ", operations.refusals())
+            if (!operations.refusalReasons().isEmpty() && !force) {
+                runner.refuse("Nothing was drained: " + String.join("; ", operations.refusalReasons())
                         + ". To drain anyway, run the command again with -force");
                 return ExitCode.REFUSED;
             }
             runner.warn(operations.warnings());
-            String surgeMode = surge == null ? DrainOperations.surge(spec(topology, Cluster.ADDRESS)) : surge;
+            String surgeMode = surge == null ? DrainOperations.surge(configuredSpec(topology, Cluster.ADDRESS)) : surge;
             Optional<ExitCode> failure =
                     runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), commandLine(session));
             if (failure.isEmpty()) {
@@ -106,7 +106,7 @@ public final class DrainCommand implements Callable<Integer> {
 
     private String nextStepHint(CommandSession session, Topology topology, List<Address> nodes) {
         boolean matchesTopology = nodes.stream()
-                .allMatch(node -> Values.textOf(spec(topology, node), "availability")
+                .allMatch(node -> Values.textOf(configuredSpec(topology, node), "availability")
                         .filter("drain"::equals)
                         .isPresent());
         return matchesTopology
@@ -116,13 +116,14 @@ public final class DrainCommand implements Callable<Integer> {
                         + session.skep().invocation() + " activate " + shellQuote(hosts);
     }
 
-    static Entries spec(Topology topology, Address address) {
+    static Entries configuredSpec(Topology topology, Address address) {
         return Optional.ofNullable(topology.resources().get(address))
                 .map(Resource::spec)
                 .orElse(Entries.NONE);
     }
 
-    /** Returns the start of a sentence about the nodes, such as {@code worker-1 is} or {@code a, b are}. */ static String subjectWithVerb(java.util.Collection<Address> nodes) {
+    /** Returns the start of a sentence about the nodes, such as {@code worker-1 is} or {@code a, b are}. */
+    static String subjectWithVerb(java.util.Collection<Address> nodes) {
         return nodes.stream().map(Address::label).collect(Collectors.joining(", "))
                 + (nodes.size() == 1 ? " is" : " are");
     }

@@ -100,7 +100,7 @@ enum PowerAction {
                             + commandLine);
         }
         String names = hosts.stream().map(Address::label).collect(Collectors.joining(", "));
-        return ConfirmationPrompt.yes(
+        return ConfirmationPrompt.requiringYes(
                         session.skep().context(), "\n" + names + " will be " + pastParticiple + ". Continue?")
                 .confirm(commandLine);
     }

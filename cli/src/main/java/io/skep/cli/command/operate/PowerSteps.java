@@ -55,7 +55,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         }
         return new PowerPlan(
                 steps,
-                shutdown.flatMap(ShutdownPlan::refusal),
+                shutdown.flatMap(ShutdownPlan::refusalReason),
                 shutdown.map(ShutdownPlan::warnings).orElse(List.of()));
     }
 
@@ -102,8 +102,8 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
             Address node = host.as("node");
             if (isSwarmMember(host)) {
                 ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), true);
-                if (shutdown.refusal().isPresent()) {
-                    return new PowerPlan(List.of(), shutdown.refusal());
+                if (shutdown.refusalReason().isPresent()) {
+                    return new PowerPlan(List.of(), shutdown.refusalReason());
                 }
                 steps.addAll(shutdown.stepsBefore(node, surge()));
                 warnings.addAll(shutdown.warnings());
@@ -127,12 +127,12 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     private String surge() {
-        return DrainOperations.surge(DrainCommand.spec(topology, Cluster.ADDRESS));
+        return DrainOperations.surge(DrainCommand.configuredSpec(topology, Cluster.ADDRESS));
     }
 
     /** Returns whether the topology leaves the node's availability unset or sets it to {@code active}. */
     private boolean isConfiguredActive(Address node) {
-        return Values.textOf(DrainCommand.spec(topology, node), "availability")
+        return Values.textOf(DrainCommand.configuredSpec(topology, node), "availability")
                 .filter(availability -> !availability.equals("active"))
                 .isEmpty();
     }

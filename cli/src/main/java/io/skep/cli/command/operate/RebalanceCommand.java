@@ -90,7 +90,7 @@ public final class RebalanceCommand implements Callable<Integer> {
                     "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
                             + commandLine);
         }
-        return ConfirmationPrompt.yes(session.skep().context(), "\nRebalance these services?")
+        return ConfirmationPrompt.requiringYes(session.skep().context(), "\nRebalance these services?")
                 .confirm(commandLine);
     }
 }

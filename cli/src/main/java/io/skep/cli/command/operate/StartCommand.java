@@ -6,10 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Powers on stopped hosts. */
-@Command(
-        name = "start",
-        description = "Power on stopped hosts and activate their nodes.",
-        footer = "  skep start -all")
+@Command(name = "start", description = "Power on stopped hosts and activate their nodes.", footer = "  skep start -all")
 public final class StartCommand implements Callable<Integer> {
     @Mixin
     private final SessionOptions options = new SessionOptions();

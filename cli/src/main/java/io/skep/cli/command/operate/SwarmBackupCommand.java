@@ -54,7 +54,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         return options.run(session ->
-                session.withTopology((_, project) -> backUp(session, new SwarmOperationRunner(session, project))));
+                session.withTopology((_, loaded) -> backUp(session, new SwarmOperationRunner(session, loaded))));
     }
 
     private ExitCode backUp(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {

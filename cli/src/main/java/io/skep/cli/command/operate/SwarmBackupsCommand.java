@@ -48,7 +48,7 @@ public final class SwarmBackupsCommand implements Callable<Integer> {
             }
         }
         skep.context().out().println(BackupsView.render(verified));
-        errors.forEach(each -> skep.context().err().println("Error: " + each));
+        errors.forEach(error -> skep.context().err().println("Error: " + error));
         return (errors.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 

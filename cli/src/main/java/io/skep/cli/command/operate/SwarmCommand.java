@@ -1,6 +1,6 @@
 package io.skep.cli.command.operate;
 
-import io.skep.cli.session.ParentCommand;
+import io.skep.cli.session.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** Groups the subcommands for backing up a swarm and for disaster recovery. */
@@ -15,4 +15,4 @@ import picocli.CommandLine.Command;
             SwarmRecoverCommand.class,
             SwarmUnlockCommand.class
         })
-public final class SwarmCommand extends ParentCommand {}
+public final class SwarmCommand extends CommandGroup {}

@@ -133,7 +133,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         String survivor = survivors.best().label();
         return toSentence(leaderless.describe()) + "\n\n" + "Raft log positions of the reachable managers:\n"
                 + survivors.positionDescriptions().stream()
-                        .map(each -> "  " + each + "\n")
+                        .map(position -> "  " + position + "\n")
                         .collect(Collectors.joining())
                 + "\nskep will perform the following actions:\n"
                 + "  1. Back up the Raft log, certificates and keys on " + survivor + ", next to the originals.\n"

@@ -49,7 +49,8 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--disaster",
-            description = "Confirm that the old swarm is lost. Power off its surviving nodes, or rejoin them with apply.")
+            description =
+                    "Confirm that the old swarm is lost. Power off its surviving nodes, or rejoin them with apply.")
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")
@@ -58,7 +59,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         return options.run(session ->
-                session.withTopology((_, project) -> restore(session, new SwarmOperationRunner(session, project))));
+                session.withTopology((_, loaded) -> restore(session, new SwarmOperationRunner(session, loaded))));
     }
 
     private ExitCode restore(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
@@ -123,6 +124,12 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     }
 
     private static String describeRestore(BackupMetadata metadata, Address host) {
-        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " (" + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label() + " as its only node.\n" + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: " + String.join(", ", metadata.nodes()) + ".\nSurviving nodes must not stay in the old swarm. Power them off, or let the next apply join them" + " to the restored swarm.";
+        return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " ("
+                + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label()
+                + " as its only node.\n"
+                + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: "
+                + String.join(", ", metadata.nodes())
+                + ".\nSurviving nodes must not stay in the old swarm. Power them off, or let the next apply join them"
+                + " to the restored swarm.";
     }
 }

@@ -48,7 +48,7 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
             return ExitCode.FAILED;
         }
         runner.print(
-                result.unlocked() == 0
+                result.unlockedCount() == 0
                         ? "No manager is locked. There is nothing to do."
                         : "Run `" + session.skep().invocation() + " status` to check the health of the swarm.");
         return ExitCode.SUCCESS;

@@ -58,13 +58,13 @@ final class AdoptWorkflow {
         TreeMap<String, String> hosts = new TreeMap<>();
         managers.forEach(address -> hosts.put(HostBlockWriter.uniqueLabel("manager", hosts), address));
         files.write(HOSTS_FILE, hostWriter.render(hosts));
-        ExitCode code = ExitCode.FAILED;
+        ExitCode exitCode = ExitCode.FAILED;
         try {
-            code = session.withTopology((topology, loaded) -> discoverHosts(topology, loaded, hostWriter));
-            code = code == ExitCode.SUCCESS ? session.withTopology(this::adopt) : code;
-            return code;
+            exitCode = session.withTopology((topology, loaded) -> discoverHosts(topology, loaded, hostWriter));
+            exitCode = exitCode == ExitCode.SUCCESS ? session.withTopology(this::adopt) : exitCode;
+            return exitCode;
         } finally {
-            if (code != ExitCode.SUCCESS) {
+            if (exitCode != ExitCode.SUCCESS) {
                 files.remove(HOSTS_FILE);
             }
         }
@@ -93,7 +93,7 @@ final class AdoptWorkflow {
         requireOnlyHosts(topology);
         Discovery discovery = discover(topology, loaded);
         SortedMap<String, String> edits = new HostBlockEditor(discovery.live().hostBlocks()).edit(loaded.files());
-        String text = new AdoptedTopology(discovery.live(), discovery.unmanaged()).render();
+        String text = new AdoptedTopology(discovery.live(), discovery.unmanagedResources()).render();
         files.write(outputFile, text);
         edits.forEach(files::rewrite);
         printSummary(discovery.live(), edits.keySet());
@@ -110,13 +110,13 @@ final class AdoptWorkflow {
     private record Discovery(State state, ReadContext context, LiveSwarm live) {
 
         /** Returns the hosts and engines of the swarm's nodes that are not in the state, with their import IDs. */
-        SortedMap<Address, String> unmanaged() {
+        SortedMap<Address, String> unmanagedResources() {
             TreeMap<Address, String> unmanaged = new TreeMap<>();
             for (Address host : live.hostBlocks().keySet()) {
                 String id = Values.textOf(context.outputs(host), "id").orElse("");
                 Stream.of(host, host.as("engine"))
-                        .filter(each -> state.resource(each).isEmpty())
-                        .forEach(each -> unmanaged.put(each, id));
+                        .filter(address -> state.resource(address).isEmpty())
+                        .forEach(address -> unmanaged.put(address, id));
             }
             return unmanaged;
         }
@@ -134,7 +134,7 @@ final class AdoptWorkflow {
 
     private void requireOnlyHosts(Topology topology) {
         topology.resources().keySet().stream()
-                .filter(each -> !ALLOWED_KINDS.contains(each.kind()))
+                .filter(address -> !ALLOWED_KINDS.contains(address.kind()))
                 .findFirst()
                 .ifPresent(address -> {
                     throw new UserError("The topology already declares " + address

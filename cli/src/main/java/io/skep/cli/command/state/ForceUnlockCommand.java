@@ -84,9 +84,9 @@ public final class ForceUnlockCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private boolean confirm(String situation) {
+    private boolean confirm(String lockDescription) {
         if (force
-                || ConfirmationPrompt.yes(skep.context(), situation + "\nForce-unlock the state?")
+                || ConfirmationPrompt.requiringYes(skep.context(), lockDescription + "\nForce-unlock the state?")
                         .confirm("skep force-unlock -force " + id)) {
             return true;
         }

@@ -1,6 +1,6 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.session.ParentCommand;
+import io.skep.cli.session.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** Groups the subcommands for the state lock. */
@@ -9,4 +9,4 @@ import picocli.CommandLine.Command;
         description = "Inspect the lock on the state.",
         footer = "  skep lock show",
         subcommands = {LockShowCommand.class})
-public final class LockCommand extends ParentCommand {}
+public final class LockCommand extends CommandGroup {}

@@ -46,10 +46,10 @@ public final class LockShowCommand implements Callable<Integer> {
                 .store()
                 .leases();
         Optional<LockHolder> holder = leases.holder();
-        Optional<ServerLock> server = serverLock(leases, skep);
+        Optional<ServerLock> serverLock = serverLock(leases, skep);
         if (json) {
             Map<String, Object> document = toJson(holder, leases);
-            server.ifPresent(lock -> document.put(
+            serverLock.ifPresent(lock -> document.put(
                     "server_lock",
                     JsonWriter.object()
                             .with("id", lock.id())
@@ -60,7 +60,7 @@ public final class LockShowCommand implements Callable<Integer> {
         } else {
             List<String> parts = Stream.concat(
                             holder.map(current -> describe(current, leases)).stream(),
-                            server.map(lock -> describe(lock, skep)).stream())
+                            serverLock.map(lock -> describe(lock, skep)).stream())
                     .toList();
             skep.context().out().println(parts.isEmpty() ? "The state is not locked." : String.join("\n\n", parts));
         }

@@ -77,23 +77,23 @@ public final class OrphansCommand implements Callable<Integer> {
         State state = salvaged.state()
                 .orElseGet(() ->
                         OrphanStateStore.of(topology.name(), "", List.of()).state());
-        OtherWorkspaces others = OtherWorkspaces.of(session.skep(), options.variableInputs());
+        OtherWorkspaces otherWorkspaces = OtherWorkspaces.of(session.skep(), options.variableInputs());
         if (lostLineage != null) {
             if (salvaged.state().isEmpty() && !salvaged.messages().isEmpty()) {
                 throw new UserError("The state in " + session.backend().store().location()
                         + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is"
                         + " permanently lost, move the state elsewhere first. Nothing was destroyed.");
             }
-            requireLostLineage(session, state, others, lostLineage);
+            requireLostLineage(session, state, otherWorkspaces, lostLineage);
         }
         OrphanStateStore emptyStore = OrphanStateStore.of(topology.name(), state.lineage(), List.of());
         TaggedHosts tagged = TaggedHosts.of(runner.readContext(emptyStore.state()));
-        List<TaggedHosts.Host> orphans = tagged.hosts().stream()
-                .filter(each -> !others.workspaceByLineage().containsKey(each.lineage()))
-                .filter(each -> !each.lineage().equals(state.lineage())
-                        || state.resource(each.tagged().tag().address()).isEmpty())
+        List<TaggedHosts.TaggedHost> orphans = tagged.hosts().stream()
+                .filter(host -> !otherWorkspaces.workspaceByLineage().containsKey(host.lineage()))
+                .filter(host -> !host.lineage().equals(state.lineage())
+                        || state.resource(host.tagged().tag().address()).isEmpty())
                 .toList();
-        OrphansView view = new OrphansView(topology.name(), orphans, tagged, others.readErrors());
+        OrphansView view = new OrphansView(topology.name(), orphans, tagged, otherWorkspaces.readErrors());
         if (lostLineage != null) {
             return destroy(session, topology, runner, view, lostLineage);
         } else if (options.output().json()) {
@@ -106,9 +106,9 @@ public final class OrphansCommand implements Callable<Integer> {
     }
 
     private static void printHints(
-            CommandSession session, SwarmOperationRunner runner, State state, List<TaggedHosts.Host> orphans) {
+            CommandSession session, SwarmOperationRunner runner, State state, List<TaggedHosts.TaggedHost> orphans) {
         String program = session.skep().invocation();
-        orphans.stream().map(TaggedHosts.Host::lineage).distinct().forEach(lineage -> {
+        orphans.stream().map(TaggedHosts.TaggedHost::lineage).distinct().forEach(lineage -> {
             if (lineage.equals(state.lineage())) {
                 runner.print(
                         "\nSome of these hosts belong to the current state but are missing from it. To import them, run: "
@@ -126,26 +126,26 @@ public final class OrphansCommand implements Callable<Integer> {
     }
 
     private static void requireLostLineage(
-            CommandSession session, State state, OtherWorkspaces others, String lineage) {
+            CommandSession session, State state, OtherWorkspaces otherWorkspaces, String lineage) {
         String program = session.skep().invocation();
         if (lineage.equals(state.lineage())) {
             throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `"
                     + program + " destroy`.");
         }
-        others.requireUnowned(lineage, program);
-        others.requireAllReadable(lineage, program);
+        otherWorkspaces.requireUnowned(lineage, program);
+        otherWorkspaces.requireAllReadable(lineage, program);
     }
 
     private ExitCode destroy(
             CommandSession session, Topology topology, SwarmOperationRunner runner, OrphansView view, String lineage)
             throws InterruptedException {
-        List<TaggedHosts.Host> targets = view.orphans().stream()
-                .filter(each -> each.lineage().equals(lineage))
+        List<TaggedHosts.TaggedHost> targets = view.orphans().stream()
+                .filter(host -> host.lineage().equals(lineage))
                 .toList();
         if (targets.isEmpty()) {
             runner.print(view.warnings() + "No host of \"" + topology.name() + "\" is tagged with lineage " + lineage
                     + ". Nothing to do.");
-            return view.tagged().failures().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
+            return view.searchResult().failures().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
         }
         OrphanStateStore lostStore = OrphanStateStore.of(topology.name(), lineage, targets);
         Optional<Plan> plan = runner.planDestroy(topology, lostStore);
@@ -159,7 +159,7 @@ public final class OrphansCommand implements Callable<Integer> {
             runner.print(view.warnings().stripTrailing());
         }
         String commandLine = session.skep().invocation() + " orphans -destroy=" + lineage;
-        ConfirmationPrompt prompt = ConfirmationPrompt.yes(
+        ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
                 session.skep().context(),
                 "\nDestroy "
                         + (targets.size() == 1

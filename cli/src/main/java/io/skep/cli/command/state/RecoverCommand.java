@@ -66,7 +66,7 @@ public final class RecoverCommand implements Callable<Integer> {
             RecoveryResult recovery = new RecoverOperation(
                             session.operationContext(
                                     loaded.resolver(), session.reporter().display()),
-                            session.resourceTypes())
+                            session.allResourceTypes())
                     .run(salvaged.state(), Optional.ofNullable(lineage), topology);
             if (salvaged.state()
                     .filter(state -> state.lineage().equals(recovery.state().lineage()))
@@ -109,7 +109,7 @@ public final class RecoverCommand implements Callable<Integer> {
             print("Would write a state with " + resourceCount + " resources. Nothing was written.");
             return ExitCode.SUCCESS;
         }
-        ConfirmationPrompt prompt = ConfirmationPrompt.yes(
+        ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
                 options.skep().context(),
                 "\nReplace the current state with this state of " + resourceCount + " resources?");
         if (!autoApprove

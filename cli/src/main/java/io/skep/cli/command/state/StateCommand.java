@@ -1,6 +1,6 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.session.ParentCommand;
+import io.skep.cli.session.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** Groups the subcommands that inspect and modify the state. */
@@ -19,4 +19,4 @@ import picocli.CommandLine.Command;
             StateRekeyCommand.class,
             StateMigrateCommand.class
         })
-public final class StateCommand extends ParentCommand {}
+public final class StateCommand extends CommandGroup {}

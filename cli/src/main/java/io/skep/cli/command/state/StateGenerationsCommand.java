@@ -30,7 +30,7 @@ public final class StateGenerationsCommand implements Callable<Integer> {
         if (generations.isEmpty()) {
             skep.context().out().println("No state exists yet.");
         }
-        generations.forEach(each -> skep.context().out().println(describe(each)));
+        generations.forEach(generation -> skep.context().out().println(describe(generation)));
         return ExitCode.SUCCESS.number();
     }
 

@@ -25,7 +25,8 @@ public final class StateListCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "ADDRESS",
-            description = "Filter by resource type (host), resource (host.web), module (module.app) or instance address.")
+            description =
+                    "Filter by resource type (host), resource (host.web), module (module.app) or instance address.")
     private final List<String> filters = new ArrayList<>();
 
     @Override
@@ -42,9 +43,9 @@ public final class StateListCommand implements Callable<Integer> {
     private boolean matchesFilter(Address address) {
         return filters.isEmpty()
                 || filters.stream()
-                        .anyMatch(each -> each.equals(address.toString())
-                                || each.equals(address.kind())
-                                || address.isBelow(each)
-                                || each.equals(address.block().toString()));
+                        .anyMatch(filter -> filter.equals(address.toString())
+                                || filter.equals(address.kind())
+                                || address.isInModule(filter)
+                                || filter.equals(address.block().toString()));
     }
 }

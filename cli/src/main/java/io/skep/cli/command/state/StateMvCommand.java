@@ -39,7 +39,10 @@ public final class StateMvCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The destination address. Omit the index when moving all instances.")
+    @Parameters(
+            index = "1",
+            paramLabel = "TO",
+            description = "The destination address. Omit the index when moving all instances.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String to;
 

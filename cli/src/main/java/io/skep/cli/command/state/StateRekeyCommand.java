@@ -46,17 +46,18 @@ public final class StateRekeyCommand implements Callable<Integer> {
                                     + written.serial() + ".");
             if (!backend.encryption().isEnabled()
                     && !new KeyDirectory(directory).read().isEmpty()) {
-                options.print("Without encryption, the backend does not store the SSH keys or the CA. Back up " + directory.resolve("keys") + " and " + directory.resolve("tls") + ".");
+                options.print("Without encryption, the backend does not store the SSH keys or the CA. Back up "
+                        + directory.resolve("keys") + " and " + directory.resolve("tls") + ".");
             }
         }
         if (backend.encryption().isEnabled()) {
-            reportOtherCopies(backend);
+            warnAboutOldCopies(backend);
         }
         return ExitCode.SUCCESS.number();
     }
 
     /** Warns about copies of the state that are still readable without the new key. */
-    private void reportOtherCopies(BackendConfig backend) {
+    private void warnAboutOldCopies(BackendConfig backend) {
         Path directory = backend.workspace().directory();
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.walk(directory, 2)) {
@@ -64,13 +65,16 @@ public final class StateRekeyCommand implements Callable<Integer> {
                                 directory.relativize(file).toString().matches("state-migrated|(state/)?format-1\\..*"))
                         .sorted()
                         .forEach(file -> options.print(
-                                "Warning: The backup " + backend.skep().displayPath(file) + " was not re-encrypted, so it may be readable without the current key." + " Delete it if you no longer need it."));
+                                "Warning: The backup " + backend.skep().displayPath(file)
+                                        + " was not re-encrypted, so it may be readable without the current key."
+                                        + " Delete it if you no longer need it."));
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot read the directory " + directory, e);
             }
         }
         if (backend.settings().backend().isPresent()) {
-            options.print("Warning: Any backups or old versions that the backend itself keeps were not re-encrypted," + " so they may be readable without the current key. Delete them in the backend.");
+            options.print("Warning: Any backups or old versions that the backend itself keeps were not re-encrypted,"
+                    + " so they may be readable without the current key. Delete them in the backend.");
         }
     }
 }

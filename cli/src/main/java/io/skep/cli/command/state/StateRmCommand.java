@@ -31,7 +31,10 @@ public final class StateRmCommand implements Callable<Integer> {
     @Mixin
     private final LockOptions lock = new LockOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "ADDRESS", description = "The address of an instance, or of a resource to remove all its instances.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "ADDRESS",
+            description = "The address of an instance, or of a resource to remove all its instances.")
     private final List<String> addresses = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Only show what would be removed.")
@@ -42,7 +45,7 @@ public final class StateRmCommand implements Callable<Integer> {
         SkepCommand skep = SkepCommand.of(spec);
         TreeSet<Address> matched = new TreeSet<>();
         StateUpdate.apply(skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> {
-            addresses.forEach(each -> matched.addAll(StateAddresses.resolve(each, state)));
+            addresses.forEach(argument -> matched.addAll(StateAddresses.resolve(argument, state)));
             State after = state;
             for (Address address : matched) {
                 after = after.without(address);

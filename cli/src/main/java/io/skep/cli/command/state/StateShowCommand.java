@@ -34,7 +34,7 @@ public final class StateShowCommand implements Callable<Integer> {
         SortedMap<Address, ResourceState> resources =
                 skep.state().map(State::resources).orElseGet(TreeMap::new);
         ResourceState resource = resources.values().stream()
-                .filter(each -> each.address().toString().equals(address))
+                .filter(candidate -> candidate.address().toString().equals(address))
                 .findFirst()
                 .orElseThrow(() -> notInState(resources));
         skep.context().out().print(StateView.render(resource, AnsiStyle.PLAIN));

@@ -5,7 +5,7 @@ import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.VariableOptions;
 import io.skep.cli.context.Workspaces;
-import io.skep.cli.session.ParentCommand;
+import io.skep.cli.session.CommandGroup;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.store.BackendStateStore;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "workspace",
         description = {"Manage several clusters from one topology.", "Each workspace has a state of its own."},
         footer = "  skep workspace new staging")
-public final class WorkspaceCommand extends ParentCommand {
+public final class WorkspaceCommand extends CommandGroup {
     @Command(name = "show", description = "Show the name of the current workspace.", footer = "  skep workspace show")
     int show() {
         print(current().name());
@@ -79,7 +79,8 @@ public final class WorkspaceCommand extends ParentCommand {
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(
                             names = "--force",
-                            description = "Delete the workspace even if it has resources. They keep running, unmanaged.")
+                            description =
+                                    "Delete the workspace even if it has resources. They keep running, unmanaged.")
                     boolean force,
             @Mixin LockOptions lock,
             @Mixin VariableOptions variables)
@@ -123,7 +124,7 @@ public final class WorkspaceCommand extends ParentCommand {
 
     private Workspaces workspaces(VariableOptions variables) {
         SkepCommand skep = SkepCommand.of(spec);
-        return Workspaces.orLocal(skep, variables.inputs(skep.directory()));
+        return Workspaces.ofBackendOrLocal(skep, variables.inputs(skep.directory()));
     }
 
     private void switchTo(Workspace workspace, Workspaces workspaces) {

@@ -9,7 +9,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.provision.bundle.BundleBuilder;
-import io.skep.provision.bundle.BundleBuilder.Engine;
+import io.skep.provision.bundle.BundleBuilder.EngineSelection;
 import io.skep.provision.bundle.BundleManifest;
 import io.skep.provision.bundle.BundlePart;
 import io.skep.provision.bundle.LocalPrograms;
@@ -47,7 +47,7 @@ public final class BundleCommand implements Callable<Integer> {
     private final VariableOptions variables = new VariableOptions();
 
     @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: site.skepbundle.")
-    private Path out = Path.of("site.skepbundle");
+    private Path outputFile = Path.of("site.skepbundle");
 
     @Option(
             names = "--archive",
@@ -77,11 +77,11 @@ public final class BundleCommand implements Callable<Integer> {
             return ExitCode.FAILED.number();
         }
         RequiredImages required = RequiredImages.of(topology.get().resources());
-        required.unknown()
+        required.withUnknownImage()
                 .forEach(address ->
                         print("Warning: The image of " + address + " is known only after apply. Add it with -image."));
         SortedSet<String> imageNames = required.withAdditional(images).names();
-        Path file = skep.directory().resolve(out);
+        Path file = skep.directory().resolve(outputFile);
         BundleManifest manifest = new BundleBuilder(file, selectEngine(imageNames.isEmpty()), imageNames)
                 .build(LocalPrograms.system(this::print));
         print("Wrote %s (%s): %s and %d %s for %s."
@@ -97,21 +97,21 @@ public final class BundleCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private Engine selectEngine(boolean hasNoImages) {
+    private EngineSelection selectEngine(boolean hasNoImages) {
         if (archive != null && packages != null) {
             throw new UserError(
                     "-archive and -packages are mutually exclusive, because a bundle contains only one engine.");
         } else if (archive != null) {
-            return new Engine.Archive(skep.directory().resolve(archive));
+            return new EngineSelection.Archive(skep.directory().resolve(archive));
         } else if (packages != null) {
             return packages.isEmpty()
-                    ? new Engine.Fetched()
-                    : new Engine.Packages(skep.directory().resolve(packages));
+                    ? new EngineSelection.DownloadedPackages()
+                    : new EngineSelection.Packages(skep.directory().resolve(packages));
         } else if (hasNoImages) {
             throw new UserError(
                     "There is nothing to bundle: no service uses an image. To bundle an engine, use -archive or -packages.");
         }
-        return new Engine.None();
+        return new EngineSelection.None();
     }
 
     private Optional<Topology> loadTopology() {
@@ -119,7 +119,7 @@ public final class BundleCommand implements Callable<Integer> {
         LoadedTopology loaded = LoadedTopology.read(skep, context.components().get(), variables);
         DiagnosticRenderer renderer = new DiagnosticRenderer(
                 loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
-        loaded.problems().forEach(each -> context.err().println(renderer.render(each)));
+        loaded.problems().forEach(problem -> context.err().println(renderer.render(problem)));
         return loaded.topology();
     }
 

@@ -67,8 +67,9 @@ public final class ExplainCommand implements Callable<Integer> {
             if (attribute.isPresent() && index == segments.size() - 1) {
                 return view().render(attribute.get());
             }
-            Schema outer = schema;
-            Nested block = schema.block(segment).orElseThrow(() -> unknownName(segment, parentPath, names(outer)));
+            Schema parentSchema = schema;
+            Nested block =
+                    schema.block(segment).orElseThrow(() -> unknownName(segment, parentPath, names(parentSchema)));
             schema = block.schema();
             if (!block.labelled().isEmpty()) {
                 index++;

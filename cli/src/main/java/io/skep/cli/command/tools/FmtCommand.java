@@ -91,7 +91,7 @@ public final class FmtCommand implements Callable<Integer> {
 
     private void formatStandardInput() {
         SourceFile source = FormatTargets.read(skep.context().in());
-        Optional<String> formatted = formattedOrReport(FormatTargets.format(source));
+        Optional<String> formatted = formattedTextOrReportErrors(FormatTargets.format(source));
         if (formatted.isEmpty()) {
             return;
         }
@@ -105,8 +105,9 @@ public final class FmtCommand implements Callable<Integer> {
 
     private void formatFile(Path path) {
         String name = skep.displayPath(path).toString();
-        FormatTargets.Result outcome = FormatTargets.format(path, name);
-        Optional<String> formatted = formattedOrReport(outcome).filter(text -> !text.equals(outcome.original()));
+        FormatTargets.FormattedFile outcome = FormatTargets.format(path, name);
+        Optional<String> formatted =
+                formattedTextOrReportErrors(outcome).filter(text -> !text.equals(outcome.original()));
         if (formatted.isEmpty()) {
             return;
         }
@@ -122,7 +123,7 @@ public final class FmtCommand implements Callable<Integer> {
         }
     }
 
-    private Optional<String> formattedOrReport(FormatTargets.Result outcome) {
+    private Optional<String> formattedTextOrReportErrors(FormatTargets.FormattedFile outcome) {
         if (outcome.formatted().isEmpty()) {
             hasErrors = true;
             // The lines of a variable file may contain secrets.

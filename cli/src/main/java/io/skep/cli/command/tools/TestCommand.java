@@ -88,7 +88,7 @@ public final class TestCommand implements Callable<Integer> {
     private TestReporter consoleReporter() {
         CommandContext context = skep.context();
         return json
-                ? new JsonTestReporter(new JsonProgress(context.out(), context.pace()::now), verbose)
+                ? new JsonTestReporter(new JsonProgress(context.out(), context.clock()::now), verbose)
                 : new HumanTestReporter(
                         context.out(),
                         context.err(),

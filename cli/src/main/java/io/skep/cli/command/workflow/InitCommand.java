@@ -80,7 +80,7 @@ public final class InitCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Make the first N hosts managers. Default: an inventory's group \"managers\"; otherwise 3, or 1 if there are fewer hosts.")
-    private int managers;
+    private int requestedManagerCount;
 
     @Option(names = "--key", paramLabel = "FILE", description = "The SSH private key for the hosts given as arguments.")
     private @Nullable String key;
@@ -90,7 +90,7 @@ public final class InitCommand implements Callable<Integer> {
             defaultValue = "topology.hcl",
             paramLabel = "FILE",
             description = "The file to write. Default: topology.hcl.")
-    private String out = "topology.hcl";
+    private String outputFile = "topology.hcl";
 
     @Override
     public Integer call() {
@@ -108,11 +108,11 @@ public final class InitCommand implements Callable<Integer> {
                             + " plan");
             return ExitCode.SUCCESS.number();
         }
-        if (!out.endsWith(".hcl")) {
-            throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
+        if (!outputFile.endsWith(".hcl")) {
+            throw new UserError("Invalid output file " + outputFile + ": the name must end in .hcl.");
         }
         GeneratedFiles files = new GeneratedFiles(skep.directory());
-        files.requireAbsent(out);
+        files.requireAbsent(outputFile);
         List<InventoryHost> hosts = readHosts();
         Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::readInventory);
         List<InventoryHost> inventoryHosts = inventory.map(Inventory::machines).orElse(List.of());
@@ -131,10 +131,10 @@ public final class InitCommand implements Callable<Integer> {
         List<InventoryHost> managerHosts = selectManagers(
                 hosts,
                 inventoryHosts.stream()
-                        .filter(each -> managerGroup.contains(each.name()))
+                        .filter(host -> managerGroup.contains(host.name()))
                         .toList(),
                 notes);
-        files.write(out, new InitialTopology(hosts, managerHosts).render(out));
+        files.write(outputFile, new InitialTopology(hosts, managerHosts).render(outputFile));
         printSummary(hosts, managerHosts.size(), notes);
         return ExitCode.SUCCESS.number();
     }
@@ -142,13 +142,15 @@ public final class InitCommand implements Callable<Integer> {
     private List<InventoryHost> selectManagers(
             List<InventoryHost> hosts, List<InventoryHost> managerGroup, List<String> notes) {
         if (!managerGroup.isEmpty()) {
-            if (managers <= 0) {
+            if (requestedManagerCount <= 0) {
                 notes.add("The managers are the hosts in the inventory's group of managers.");
                 return managerGroup;
             }
             notes.add("The inventory's group of managers is ignored, because -managers selects the first hosts.");
         }
-        int managerCount = managers > 0 ? managers : hosts.size() < DEFAULT_MANAGER_COUNT ? 1 : DEFAULT_MANAGER_COUNT;
+        int managerCount = requestedManagerCount > 0
+                ? requestedManagerCount
+                : hosts.size() < DEFAULT_MANAGER_COUNT ? 1 : DEFAULT_MANAGER_COUNT;
         if (managerCount > hosts.size()) {
             throw new UserError("Cannot choose " + managerCount + " managers from only " + hosts.size()
                     + (hosts.size() == 1 ? " host." : " hosts."));
@@ -172,7 +174,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private List<InventoryHost> readHosts() {
         List<InventoryHost> hosts = new ArrayList<>();
-        addresses.forEach(each -> hosts.add(InventoryHost.parse(each, Optional.ofNullable(key))));
+        addresses.forEach(address -> hosts.add(InventoryHost.parse(address, Optional.ofNullable(key))));
         String vagrantFile = vagrant;
         if (vagrantFile != null) {
             String name = vagrantFile.equals("-") ? "standard input" : vagrantFile;
@@ -199,13 +201,13 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private void printSummary(List<InventoryHost> hosts, int managerCount, List<String> notes) {
-        StringBuilder text = new StringBuilder("Wrote ").append(out);
+        StringBuilder text = new StringBuilder("Wrote ").append(outputFile);
         text.append(": ").append(hosts.size()).append(hosts.size() == 1 ? " host, including " : " hosts, including ");
         text.append(managerCount).append(managerCount == 1 ? " manager.\n" : " managers.\n");
         notes.forEach(note -> text.append("  ").append(note).append('\n'));
         text.append(
                 "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
-        hosts.forEach(each -> text.append("  ").append(each.keyscanCommand()).append('\n'));
+        hosts.forEach(host -> text.append("  ").append(host.keyscanCommand()).append('\n'));
         text.append("\nThen run: ").append(skep.invocation()).append(" plan");
         skep.context().out().println(text);
     }

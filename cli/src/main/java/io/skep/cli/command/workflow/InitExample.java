@@ -19,10 +19,10 @@ record InitExample(SkepCommand skep) {
             return;
         }
         Example example = Example.find(name).orElseThrow(() -> unknownExample(name));
-        ExampleWriter.Result result = new ExampleWriter(skep.directory()).write(example);
+        ExampleWriter.WrittenFiles result = new ExampleWriter(skep.directory()).write(example);
         out.println("Wrote the example \"" + name + "\": " + example.summary() + ".\n");
         result.created().forEach(file -> out.println("  created  " + file));
-        result.extended().forEach(file -> out.println("  extended " + file));
+        result.appended().forEach(file -> out.println("  extended " + file));
         result.kept().forEach(file -> out.println("  kept     " + file + " (already exists)"));
         out.println("\nNext, run: " + skep.invocation() + " " + example.firstCommand());
     }

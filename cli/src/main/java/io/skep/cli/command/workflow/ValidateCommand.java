@@ -72,7 +72,7 @@ public final class ValidateCommand implements Callable<Integer> {
         } else {
             AnsiStyle style = context.terminal().apply(noColor).style();
             DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
-            problems.forEach(each -> context.err().println(renderer.render(each)));
+            problems.forEach(problem -> context.err().println(renderer.render(problem)));
             if (valid) {
                 context.out().println(style.green("The topology is valid.") + " " + loaded.summary());
             }
@@ -93,7 +93,7 @@ public final class ValidateCommand implements Callable<Integer> {
         if (!unset.isEmpty()) {
             unset.forEach(variable -> inputs.add(variable.toUnknownInput()));
             LoadedTopology withUnknowns =
-                    LoadedTopology.read(skep, components, inputs).unresolved();
+                    LoadedTopology.read(skep, components, inputs).withoutResolver();
             List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(components));
             if (hasNoErrors(problems)) {
                 unset.forEach(variable -> problems.add(variable.toWarning()));
@@ -104,6 +104,6 @@ public final class ValidateCommand implements Callable<Integer> {
     }
 
     private static boolean hasNoErrors(List<Diagnostic> problems) {
-        return problems.stream().noneMatch(each -> each.severity() == Severity.ERROR);
+        return problems.stream().noneMatch(problem -> problem.severity() == Severity.ERROR);
     }
 }

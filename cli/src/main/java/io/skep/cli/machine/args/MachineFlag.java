@@ -8,16 +8,17 @@ import java.util.Optional;
  *
  * @param name the name, without dashes
  * @param shortName the one-letter alias, or empty if there is none
- * @param kind the type of value that the flag takes
+ * @param valueType the type of value that the flag takes
  * @param defaultValue the value to use if the flag is not set; empty for a list
  * @param envVar the environment variable that supplies the value if the flag is not on the command line, or empty if
  *     there is none
  * @param usage the description in the help
  */
-public record MachineFlag(String name, String shortName, Kind kind, String defaultValue, String envVar, String usage) {
+public record MachineFlag(
+        String name, String shortName, ValueType valueType, String defaultValue, String envVar, String usage) {
 
     /** The type of value that a flag takes. */
-    public enum Kind {
+    public enum ValueType {
         TEXT,
         NUMBER,
         /** Takes no separate value, but accepts {@code =true} and {@code =false}. */
@@ -28,32 +29,32 @@ public record MachineFlag(String name, String shortName, Kind kind, String defau
 
     /** Returns a flag that takes a string. */
     public static MachineFlag text(String name, String defaultValue, String usage) {
-        return new MachineFlag(name, "", Kind.TEXT, defaultValue, "", usage);
+        return new MachineFlag(name, "", ValueType.TEXT, defaultValue, "", usage);
     }
 
     /** Returns a flag that takes an integer. */
     public static MachineFlag number(String name, int defaultValue, String usage) {
-        return new MachineFlag(name, "", Kind.NUMBER, String.valueOf(defaultValue), "", usage);
+        return new MachineFlag(name, "", ValueType.NUMBER, String.valueOf(defaultValue), "", usage);
     }
 
     /** Returns a boolean flag. */
     public static MachineFlag bool(String name, String usage) {
-        return new MachineFlag(name, "", Kind.BOOLEAN, "", "", usage);
+        return new MachineFlag(name, "", ValueType.BOOLEAN, "", "", usage);
     }
 
     /** Returns a repeatable flag that takes a string each time. */
     public static MachineFlag list(String name, String usage) {
-        return new MachineFlag(name, "", Kind.LIST, "", "", usage);
+        return new MachineFlag(name, "", ValueType.LIST, "", "", usage);
     }
 
     /** Returns a copy of this flag with a one-letter alias. */
     public MachineFlag withShortName(String alias) {
-        return new MachineFlag(name, alias, kind, defaultValue, envVar, usage);
+        return new MachineFlag(name, alias, valueType, defaultValue, envVar, usage);
     }
 
     /** Returns a copy of this flag that an environment variable can also set. */
     public MachineFlag withEnvVar(String variableName) {
-        return new MachineFlag(name, shortName, kind, defaultValue, variableName, usage);
+        return new MachineFlag(name, shortName, valueType, defaultValue, variableName, usage);
     }
 
     boolean hasName(String candidate) {
@@ -68,7 +69,7 @@ public record MachineFlag(String name, String shortName, Kind kind, String defau
     /** Returns the flag's syntax as the help shows it, including the default value. */
     public String synopsis() {
         String names = "--" + name + (shortName.isEmpty() ? "" : ", -" + shortName);
-        return switch (kind) {
+        return switch (valueType) {
             case BOOLEAN -> names;
             case LIST -> names + " [--" + name + " option --" + name + " option]";
             case TEXT, NUMBER -> names + (defaultValue.isEmpty() ? " " : " \"" + defaultValue + "\"");

@@ -1,6 +1,6 @@
 package io.skep.cli.machine.args;
 
-import io.skep.cli.machine.args.MachineFlag.Kind;
+import io.skep.cli.machine.args.MachineFlag.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -54,17 +54,17 @@ public final class ParsedArguments {
                 positional.add(arg);
                 continue;
             }
-            String name = arg.replaceFirst("^--?", "");
-            int equalsIndex = name.indexOf('=');
-            String flagName = equalsIndex < 0 ? name : name.substring(0, equalsIndex);
+            String nameAndValue = arg.replaceFirst("^--?", "");
+            int equalsIndex = nameAndValue.indexOf('=');
+            String flagName = equalsIndex < 0 ? nameAndValue : nameAndValue.substring(0, equalsIndex);
             MachineFlag flag = flags.stream()
                     .filter(candidate -> candidate.hasName(flagName))
                     .findFirst()
                     .orElseThrow(() -> new MachineUsageException("flag provided but not defined: -" + flagName));
             String value;
             if (equalsIndex >= 0) {
-                value = name.substring(equalsIndex + 1);
-            } else if (flag.kind() == Kind.BOOLEAN) {
+                value = nameAndValue.substring(equalsIndex + 1);
+            } else if (flag.valueType() == ValueType.BOOLEAN) {
                 value = "true";
             } else if (i + 1 < args.size()) {
                 value = args.get(++i);
@@ -76,7 +76,7 @@ public final class ParsedArguments {
     }
 
     private static String validate(MachineFlag flag, String flagName, String value) throws MachineUsageException {
-        boolean valid = switch (flag.kind()) {
+        boolean valid = switch (flag.valueType()) {
             case TEXT, LIST -> true;
             case NUMBER -> value.matches("-?\\d{1,9}");
             case BOOLEAN ->

@@ -65,19 +65,19 @@ final class HostOptions {
     }
 
     private static Map<String, @Nullable Object> authOptions(MachineInvocation invocation, String name) {
-        List<Path> files = new StoreCertificates(invocation).files();
+        List<Path> certificateFiles = new StoreCertificates(invocation).files();
         Path directory = invocation.store().directory(name);
         Map<String, @Nullable Object> auth = new LinkedHashMap<>();
         auth.put("CertDir", invocation.store().certificateDirectory().toString());
-        auth.put("CaCertPath", files.get(0).toString());
-        auth.put("CaPrivateKeyPath", files.get(1).toString());
+        auth.put("CaCertPath", certificateFiles.get(0).toString());
+        auth.put("CaPrivateKeyPath", certificateFiles.get(1).toString());
         auth.put("CaCertRemotePath", "");
         auth.put("ServerCertPath", directory.resolve("server.pem").toString());
         auth.put("ServerKeyPath", directory.resolve("server-key.pem").toString());
-        auth.put("ClientKeyPath", files.get(3).toString());
+        auth.put("ClientKeyPath", certificateFiles.get(3).toString());
         auth.put("ServerCertRemotePath", "");
         auth.put("ServerKeyRemotePath", "");
-        auth.put("ClientCertPath", files.get(2).toString());
+        auth.put("ClientCertPath", certificateFiles.get(2).toString());
         auth.put("ServerCertSANs", invocation.arguments().list("tls-san"));
         auth.put("StorePath", directory.toString());
         return auth;

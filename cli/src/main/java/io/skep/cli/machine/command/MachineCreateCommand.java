@@ -83,15 +83,15 @@ public final class MachineCreateCommand implements MachineCommand {
         for (int i = 0; i < args.size(); i++) {
             String arg = args.get(i);
             if (List.of("-d", "-driver", "--driver").contains(arg) && i + 1 < args.size()) {
-                return invocation.drivers().named(args.get(i + 1));
+                return invocation.drivers().mappingFor(args.get(i + 1));
             }
             if (arg.matches("(-d|--?driver)=.*")) {
-                return invocation.drivers().named(arg.substring(arg.indexOf('=') + 1));
+                return invocation.drivers().mappingFor(arg.substring(arg.indexOf('=') + 1));
             }
         }
         return invocation
                 .drivers()
-                .named(FLAGS.getFirst()
+                .mappingFor(FLAGS.getFirst()
                         .fromEnvironment(invocation.commandContext().environment())
                         .orElse(FLAGS.getFirst().defaultValue()));
     }
@@ -102,7 +102,7 @@ public final class MachineCreateCommand implements MachineCommand {
         String name = validateMachineName(invocation);
         MachineConfig machine;
         boolean hasSsh;
-        try (DriverMapping mapping = invocation.drivers().named(arguments.text("driver"))) {
+        try (DriverMapping mapping = invocation.drivers().mappingFor(arguments.text("driver"))) {
             machine = newConfig(invocation, name, mapping);
             hasSsh = mapping.hasSsh();
             createHost(invocation, mapping, machine);
@@ -127,7 +127,7 @@ public final class MachineCreateCommand implements MachineCommand {
             LegacySwarmOptions.check(machine);
         }
         MachineLifecycle lifecycle = new MachineLifecycle(invocation, mapping, machine);
-        lifecycle.check();
+        lifecycle.runPreCreateCheck();
         invocation.store().save(machine);
         invocation.out().println("Creating machine...");
         invocation.out().flush();

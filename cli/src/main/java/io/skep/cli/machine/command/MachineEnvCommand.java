@@ -67,12 +67,12 @@ public final class MachineEnvCommand implements MachineCommand {
             }
             variables.forEach(name -> out.println(shell.unset(name)));
         } else {
-            variables(invocation).forEach((variable, value) -> out.println(shell.set(variable, value)));
+            clientVariables(invocation).forEach((variable, value) -> out.println(shell.set(variable, value)));
         }
         out.println(shell.usageHint(String.join(" ", invocation.commandLine())));
     }
 
-    private static Map<String, String> variables(MachineInvocation invocation) {
+    private static Map<String, String> clientVariables(MachineInvocation invocation) {
         if (invocation.arguments().positional().size() > 1) {
             throw MachineError.failed("Error: Expected one machine name as an argument");
         }

@@ -41,23 +41,24 @@ record MachineFilter(Map<String, List<String>> values) {
         return values.isEmpty();
     }
 
-    boolean matches(MachineConfig machine, Map<String, String> masters, MachineInvocation invocation) {
+    boolean matches(MachineConfig machine, Map<String, String> mastersByDiscoveryUrl, MachineInvocation invocation) {
         return matchesAny(
                         "swarm",
-                        name -> name.equalsIgnoreCase(
-                                masters.getOrDefault(machine.text("HostOptions", "SwarmOptions", "Discovery"), "")))
+                        name -> name.equalsIgnoreCase(mastersByDiscoveryUrl.getOrDefault(
+                                machine.text("HostOptions", "SwarmOptions", "Discovery"), "")))
                 && matchesAny("driver", machine.driverName()::equalsIgnoreCase)
                 && matchesAny(
-                        "name", name -> pattern(name).matcher(machine.name()).find())
+                        "name",
+                        name -> compilePattern(name).matcher(machine.name()).find())
                 && matchesAny("label", label -> labels(machine).stream().anyMatch(label::equalsIgnoreCase))
-                && matchesAny("state", expected -> expected.equalsIgnoreCase(state(machine, invocation)));
+                && matchesAny("state", expected -> expected.equalsIgnoreCase(queryState(machine, invocation)));
     }
 
     /**
      * Returns the machine's state. If the query fails, warns and returns the error state, so that the other machines
      * are still listed.
      */
-    private static String state(MachineConfig machine, MachineInvocation invocation) {
+    private static String queryState(MachineConfig machine, MachineInvocation invocation) {
         try {
             return invocation.drivers().reader(machine).state(machine).toString();
         } catch (MachineError e) {
@@ -74,7 +75,7 @@ record MachineFilter(Map<String, List<String>> values) {
         return machine.list("HostOptions", "EngineOptions", "Labels");
     }
 
-    private static Pattern pattern(String text) {
+    private static Pattern compilePattern(String text) {
         try {
             return Pattern.compile(text);
         } catch (PatternSyntaxException e) {

@@ -38,7 +38,7 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
         }
         try {
             invocation.topologyHosts().stream()
-                    .filter(each -> !invocation.store().exists(each.name()))
+                    .filter(host -> !invocation.store().exists(host.name()))
                     .forEach(machines::add);
         } catch (UserError e) {
             invocation.err().println("WARNING: cannot list the hosts of the topology: " + e.getMessage());
@@ -53,16 +53,18 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
                 ? this
                 : new MachineInventory(
                         machines.stream()
-                                .filter(each -> filter.matches(each, masters(), invocation))
+                                .filter(machine -> filter.matches(machine, mastersByDiscoveryUrl(), invocation))
                                 .toList(),
                         loadErrors);
     }
 
     /** Returns the names of the legacy Swarm masters by discovery URL. */
-    Map<String, String> masters() {
+    Map<String, String> mastersByDiscoveryUrl() {
         Map<String, String> masters = new LinkedHashMap<>();
-        machines.stream().filter(machine -> machine.bool("HostOptions", "SwarmOptions", "Master"))
-                .forEach(machine -> masters.put(machine.text("HostOptions", "SwarmOptions", "Discovery"), machine.name()));
+        machines.stream()
+                .filter(machine -> machine.bool("HostOptions", "SwarmOptions", "Master"))
+                .forEach(machine ->
+                        masters.put(machine.text("HostOptions", "SwarmOptions", "Discovery"), machine.name()));
         return masters;
     }
 
@@ -76,15 +78,16 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
         ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
             Map<MachineConfig, Future<MachineRow>> futures = new LinkedHashMap<>();
-            machines.forEach(machine -> futures.put(machine, executor.submit(() -> MachineRow.query(invocation, machine, swarmColumn(machine)))));
+            machines.forEach(machine -> futures.put(
+                    machine, executor.submit(() -> MachineRow.query(invocation, machine, swarmColumn(machine)))));
             long deadline = System.nanoTime() + timeout.toNanos();
-            for (Map.Entry<MachineConfig, Future<MachineRow>> each : futures.entrySet()) {
+            for (Map.Entry<MachineConfig, Future<MachineRow>> entry : futures.entrySet()) {
                 try {
-                    rows.add(each.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
+                    rows.add(entry.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
                 } catch (TimeoutException e) {
-                    rows.add(MachineRow.timedOut(each.getKey(), timeout));
+                    rows.add(MachineRow.timedOut(entry.getKey(), timeout));
                 } catch (ExecutionException e) {
-                    throw new IllegalStateException("machine " + each.getKey().name(), e.getCause());
+                    throw new IllegalStateException("machine " + entry.getKey().name(), e.getCause());
                 }
             }
         } finally {
@@ -100,7 +103,7 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
         if (discovery.isEmpty()) {
             return "";
         }
-        String master = masters().getOrDefault(discovery, "");
+        String master = mastersByDiscoveryUrl().getOrDefault(discovery, "");
         return machine.bool("HostOptions", "SwarmOptions", "Master") ? master + " (master)" : master;
     }
 }

@@ -42,24 +42,24 @@ public final class MachineLsCommand implements MachineCommand {
 
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
-        MachineInventory all = MachineInventory.load(invocation);
+        MachineInventory inventory = MachineInventory.load(invocation);
         MachineInventory matching =
-                all.filtered(MachineFilter.parse(invocation.arguments().list("filter")), invocation);
+                inventory.filtered(MachineFilter.parse(invocation.arguments().list("filter")), invocation);
         if (invocation.arguments().bool("quiet")) {
             matching.machines().forEach(machine -> invocation.out().println(machine.name()));
             return;
         }
-        String requested = invocation.arguments().text("format");
-        String format = requested.isEmpty() ? DEFAULT_FORMAT : requested;
-        boolean table = format.startsWith(TABLE_PREFIX);
-        String rowFormat = (table ? format.substring(TABLE_PREFIX.length()) : format)
+        String requestedFormat = invocation.arguments().text("format");
+        String format = requestedFormat.isEmpty() ? DEFAULT_FORMAT : requestedFormat;
+        boolean isTable = format.startsWith(TABLE_PREFIX);
+        String rowFormat = (isTable ? format.substring(TABLE_PREFIX.length()) : format)
                 .strip()
                 .replace("\\t", "\t")
                 .replace("\\n", "\n");
         List<String> lines = new ArrayList<>();
         try {
             GoTemplate template = GoTemplate.parseStrict(rowFormat);
-            if (table) {
+            if (isTable) {
                 lines.add(template.render(headers()));
             }
             for (MachineRow row :
@@ -69,7 +69,7 @@ public final class MachineLsCommand implements MachineCommand {
         } catch (GoTemplateException e) {
             throw MachineError.failed(e.getMessage());
         }
-        (table ? alignColumns(lines) : lines).forEach(invocation.out()::println);
+        (isTable ? alignColumns(lines) : lines).forEach(invocation.out()::println);
     }
 
     private static Map<String, String> headers() {
@@ -110,9 +110,9 @@ public final class MachineLsCommand implements MachineCommand {
             for (int i = 0; i < rows.size(); i++) {
                 List<String> row = rows.get(i);
                 if (column < row.size()) {
-                    boolean last = column == row.size() - 1;
+                    boolean isLastColumn = column == row.size() - 1;
                     String cell = row.get(column);
-                    builders.get(i).append(cell).append(last ? "" : " ".repeat(width - cell.length()));
+                    builders.get(i).append(cell).append(isLastColumn ? "" : " ".repeat(width - cell.length()));
                 }
             }
         }

@@ -39,7 +39,7 @@ public final class MachineMountCommand implements MachineCommand {
         String source = args.getFirst().contains(":")
                 ? args.getFirst()
                 : MachineInvocation.DEFAULT_MACHINE + ":" + args.getFirst();
-        RemotePath remote = RemotePath.parse(invocation, source);
+        PathArgument remote = PathArgument.parse(invocation, source);
         String mountPoint = args.size() > 1 ? args.getLast() : remote.path();
         int exitCode = invocation.arguments().bool("unmount")
                 ? InteractiveProcess.run(List.of("fusermount", "-u", mountPoint), "unmount option")
@@ -49,7 +49,7 @@ public final class MachineMountCommand implements MachineCommand {
         }
     }
 
-    static List<String> sshfsCommand(RemotePath remote, String mountPoint) {
+    static List<String> sshfsCommand(PathArgument remote, String mountPoint) {
         List<String> command = new ArrayList<>(List.of("sshfs"));
         command.addAll(remote.sshOptions());
         command.add(remote.toArgument());

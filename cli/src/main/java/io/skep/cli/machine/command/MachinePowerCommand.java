@@ -9,10 +9,10 @@ import io.skep.cli.machine.store.MachineConfig;
 import java.util.Locale;
 
 /** The {@code start}, {@code stop}, {@code kill} and {@code restart} commands. */
-public record MachinePowerCommand(Action action) implements MachineCommand {
+public record MachinePowerCommand(PowerOperation operation) implements MachineCommand {
 
     /** A power operation, with its help text and progress messages. */
-    public enum Action {
+    public enum PowerOperation {
         START("Start a machine", "Starting", "was started"),
         STOP("Stop a machine", "Stopping", "was stopped"),
         KILL("Kill a machine", "Killing", "was killed"),
@@ -20,23 +20,23 @@ public record MachinePowerCommand(Action action) implements MachineCommand {
 
         private final String usage;
         private final String progressVerb;
-        private final String completion;
+        private final String completionText;
 
-        Action(String usage, String progressVerb, String completion) {
+        PowerOperation(String usage, String progressVerb, String completionText) {
             this.usage = usage;
             this.progressVerb = progressVerb;
-            this.completion = completion;
+            this.completionText = completionText;
         }
     }
 
     @Override
     public String name() {
-        return action.name().toLowerCase(Locale.ROOT);
+        return operation.name().toLowerCase(Locale.ROOT);
     }
 
     @Override
     public String usage() {
-        return action.usage;
+        return operation.usage;
     }
 
     @Override
@@ -46,21 +46,21 @@ public record MachinePowerCommand(Action action) implements MachineCommand {
 
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
-        ParallelMachineAction.runOnTargets(invocation, machine -> power(invocation, machine));
-        if (action == Action.START || action == Action.RESTART) {
+        ParallelMachineRunner.runOnTargets(invocation, machine -> changePowerState(invocation, machine));
+        if (operation == PowerOperation.START || operation == PowerOperation.RESTART) {
             invocation
                     .out()
                     .println(
-                            (action == Action.START ? "Started" : "Restarted")
+                            (operation == PowerOperation.START ? "Started" : "Restarted")
                                     + " machines may have new IP addresses. You may need to re-run the `docker-machine env` command.");
         }
     }
 
-    private void power(MachineInvocation invocation, MachineConfig machine) throws InterruptedException {
-        invocation.out().println(action.progressVerb + " \"" + machine.name() + "\"...");
+    private void changePowerState(MachineInvocation invocation, MachineConfig machine) throws InterruptedException {
+        invocation.out().println(operation.progressVerb + " \"" + machine.name() + "\"...");
         invocation.out().flush();
         MachineLifecycle lifecycle = invocation.drivers().lifecycle(machine);
-        switch (action) {
+        switch (operation) {
             case START -> {
                 failIfAlready(MachineState.RUNNING, "running", lifecycle, machine);
                 lifecycle.start();
@@ -75,7 +75,7 @@ public record MachinePowerCommand(Action action) implements MachineCommand {
             }
             case RESTART -> lifecycle.restart();
         }
-        invocation.out().println("Machine \"" + machine.name() + "\" " + action.completion + ".");
+        invocation.out().println("Machine \"" + machine.name() + "\" " + operation.completionText + ".");
     }
 
     private static void failIfAlready(

@@ -19,7 +19,7 @@ public final class MachineProvisionCommand implements MachineCommand {
 
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
-        ParallelMachineAction.runOnTargets(invocation, machine -> {
+        ParallelMachineRunner.runOnTargets(invocation, machine -> {
             invocation.drivers().lifecycle(machine).create();
             new MachineProvisioner(invocation, machine).apply();
             new StoreCertificates(invocation).copyTo(machine);

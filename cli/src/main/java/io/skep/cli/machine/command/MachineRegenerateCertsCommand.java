@@ -49,7 +49,7 @@ public final class MachineRegenerateCertsCommand implements MachineCommand {
             invocation.out().println("Regenerating local certificates");
             certificates.renewExpired();
         }
-        ParallelMachineAction.runOnTargets(invocation, machine -> {
+        ParallelMachineRunner.runOnTargets(invocation, machine -> {
             new MachineProvisioner(invocation, machine).renewCertificates();
             certificates.copyTo(machine);
         });

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One row of the {@code ls} output.
  *
- * @param swarm the name of the master of the machine's legacy Swarm
+ * @param swarmMaster the name of the master of the machine's legacy Swarm
  */
 record MachineRow(
         String name,
@@ -24,10 +24,10 @@ record MachineRow(
         MachineState state,
         String url,
         @Nullable Object swarmOptions,
-        String swarm,
+        String swarmMaster,
         @Nullable Object engineOptions,
         String error,
-        String version,
+        String dockerVersion,
         Duration responseTime) {
 
     /** Returns the row for a machine whose config cannot be loaded. */
@@ -65,19 +65,19 @@ record MachineRow(
     }
 
     /** Queries the machine and returns its row. */
-    static MachineRow query(MachineInvocation invocation, MachineConfig machine, String swarm)
+    static MachineRow query(MachineInvocation invocation, MachineConfig machine, String swarmMaster)
             throws InterruptedException {
         long start = System.nanoTime();
         MachineState state = MachineState.ERROR;
         String url = "";
-        String version = "Unknown";
+        String dockerVersion = "Unknown";
         String error = "";
         try {
             MachineReader reader = invocation.drivers().reader(machine);
             state = reader.state(machine);
             if (state == MachineState.RUNNING) {
                 url = reader.url(machine);
-                version = "v" + invocation.drivers().version(machine, url);
+                dockerVersion = "v" + invocation.drivers().engineVersion(machine, url);
             }
         } catch (MachineError e) {
             error = e.getMessage();
@@ -85,9 +85,9 @@ record MachineRow(
         // If the machine has no URL and DOCKER_HOST is unset, both are empty. That must not count as active.
         boolean running = state == MachineState.RUNNING && !url.isEmpty();
         String dockerHost = invocation.commandContext().environment().getOrDefault("DOCKER_HOST", "");
-        boolean master = machine.bool("HostOptions", "SwarmOptions", "Master");
+        boolean isMaster = machine.bool("HostOptions", "SwarmOptions", "Master");
         boolean activeSwarm = running
-                && master
+                && isMaster
                 && LegacySwarmOptions.withManagerPort(url, machine.text("HostOptions", "SwarmOptions", "Host"))
                         .equals(dockerHost);
         return new MachineRow(
@@ -98,10 +98,10 @@ record MachineRow(
                 state,
                 url,
                 machine.value("HostOptions", "SwarmOptions"),
-                swarm,
+                swarmMaster,
                 machine.value("HostOptions", "EngineOptions"),
                 error,
-                version,
+                dockerVersion,
                 Duration.ofMillis((System.nanoTime() - start) / 1_000_000));
     }
 
@@ -116,10 +116,10 @@ record MachineRow(
         fields.put("State", state.toString());
         fields.put("URL", url);
         fields.put("SwarmOptions", swarmOptions);
-        fields.put("Swarm", swarm);
+        fields.put("Swarm", swarmMaster);
         fields.put("EngineOptions", engineOptions);
         fields.put("Error", error);
-        fields.put("DockerVersion", version);
+        fields.put("DockerVersion", dockerVersion);
         fields.put("ResponseTime", responseTime.toMillis() + "ms");
         return fields;
     }

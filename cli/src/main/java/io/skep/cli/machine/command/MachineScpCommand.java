@@ -48,8 +48,8 @@ public final class MachineScpCommand implements MachineCommand {
             invocation.printHelp();
             throw MachineError.failed("Improper number of arguments");
         }
-        RemotePath from = RemotePath.parse(invocation, args.getFirst());
-        RemotePath to = RemotePath.parse(invocation, args.getLast());
+        PathArgument from = PathArgument.parse(invocation, args.getFirst());
+        PathArgument to = PathArgument.parse(invocation, args.getLast());
         int exitCode = invocation.arguments().bool("delta")
                 ? InteractiveProcess.run(rsyncCommand(invocation, from, to), "--delta option")
                 : InteractiveProcess.run(scpCommand(invocation, from, to), "scp feature");
@@ -62,7 +62,7 @@ public final class MachineScpCommand implements MachineCommand {
      * Returns the scp command line. A copy between two machines goes through the local host, because neither machine
      * has the other's key.
      */
-    static List<String> scpCommand(MachineInvocation invocation, RemotePath from, RemotePath to) {
+    static List<String> scpCommand(MachineInvocation invocation, PathArgument from, PathArgument to) {
         List<String> command = new ArrayList<>(List.of("scp", "-3"));
         if (invocation.arguments().bool("recursive")) {
             command.add("-r");
@@ -70,14 +70,14 @@ public final class MachineScpCommand implements MachineCommand {
         if (invocation.arguments().bool("quiet")) {
             command.add("-q");
         }
-        command.addAll(SshArguments.options(
+        command.addAll(SshArguments.combinedOptions(
                 Stream.of(from, to).flatMap(path -> path.machine().stream()).toList()));
         command.add(from.toArgument());
         command.add(to.toArgument());
         return command;
     }
 
-    static List<String> rsyncCommand(MachineInvocation invocation, RemotePath from, RemotePath to) {
+    static List<String> rsyncCommand(MachineInvocation invocation, PathArgument from, PathArgument to) {
         List<String> ssh = new ArrayList<>(List.of("ssh"));
         ssh.addAll(from.sshOptions());
         ssh.addAll(to.sshOptions());

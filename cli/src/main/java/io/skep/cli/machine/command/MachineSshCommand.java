@@ -43,7 +43,7 @@ public final class MachineSshCommand implements MachineCommand {
         }
         List<String> command = new ArrayList<>(List.of("ssh"));
         SshArguments ssh = SshArguments.of(invocation, machine);
-        command.addAll(SshArguments.options(List.of(ssh)));
+        command.addAll(SshArguments.combinedOptions(List.of(ssh)));
         command.add(ssh.destination(""));
         command.addAll(invocation.arguments().positional().stream().skip(1).toList());
         int exitCode = InteractiveProcess.run(command, "ssh feature");

@@ -23,7 +23,7 @@ public final class MachineUpgradeCommand implements MachineCommand {
 
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
-        ParallelMachineAction.runOnTargets(
+        ParallelMachineRunner.runOnTargets(
                 invocation, machine -> new MachineProvisioner(invocation, machine).upgrade());
     }
 }

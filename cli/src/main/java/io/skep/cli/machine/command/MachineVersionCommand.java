@@ -28,7 +28,7 @@ public final class MachineVersionCommand implements MachineCommand {
                         .out()
                         .println(invocation
                                 .drivers()
-                                .version(
+                                .engineVersion(
                                         machine,
                                         invocation.drivers().reader(machine).url(machine)));
             }

@@ -49,7 +49,7 @@ record SshArguments(List<String> connectionOptions, Optional<Path> knownHosts, S
      * Returns the combined options for several machines, for example to copy between two of them. ssh uses only the
      * first occurrence of an option, so all {@code known_hosts} files go into one option.
      */
-    static List<String> options(List<SshArguments> machines) {
+    static List<String> combinedOptions(List<SshArguments> machines) {
         List<String> args = new ArrayList<>();
         machines.forEach(machine -> args.addAll(machine.connectionOptions()));
         // ssh writes a new host key to the first file, so the file of a machine without a known key goes first.
@@ -71,7 +71,7 @@ record SshArguments(List<String> connectionOptions, Optional<Path> knownHosts, S
 
     /** Returns {@code user@address}. A non-empty {@code userOverride} replaces the machine's user. */
     String destination(String userOverride) {
-        String name = userOverride.isEmpty() ? user : userOverride;
-        return name.isEmpty() ? host : name + "@" + host;
+        String effectiveUser = userOverride.isEmpty() ? user : userOverride;
+        return effectiveUser.isEmpty() ? host : effectiveUser + "@" + host;
     }
 }

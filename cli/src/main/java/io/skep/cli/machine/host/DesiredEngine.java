@@ -39,9 +39,9 @@ public record DesiredEngine(String version, String source) {
      * packages.
      *
      * @param host the host's name, for messages
-     * @param id the ID of the remote operation, which must be unique for each call
+     * @param operationId the ID of the remote operation, which must be unique for each call
      */
-    static DesiredEngine latest(String host, Connection connection, String id)
+    static DesiredEngine latest(String host, Connection connection, String operationId)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(connection);
         Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, Entries.NONE);
@@ -50,10 +50,10 @@ public record DesiredEngine(String version, String source) {
         if (dockerInstaller.isEmpty()
                 || isInstalledBy(defaultInstaller, connection)
                 || !isInstalledBy(dockerInstaller, connection)) {
-            return new DesiredEngine(LatestEngine.findVersion(host, connection, id), "");
+            return new DesiredEngine(LatestEngine.findVersion(host, connection, operationId), "");
         }
         EngineInstaller installer = dockerInstaller.get();
-        connection.runDetached(id, installer.prepare(facts, true), _ -> {});
+        connection.runDetached(operationId, installer.prepare(facts, true), _ -> {});
         List<String> versions = installer.parseVersions(
                 connection.look(installer.listVersions()).stdout());
         if (versions.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import static io.skep.cli.machine.host.DriverMapping.BLOCK;
+import static io.skep.cli.machine.host.DriverMapping.DRIVER_BLOCK;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
@@ -16,22 +16,22 @@ import java.nio.file.Path;
 
 /** Calls the {@link Driver} of a machine in the store, and reads the machine's status through it. */
 record DriverClient(MachineContext context, DriverMapping mapping) implements MachineReader {
-    static final String NOT_RUNNING = "Host is not running";
+    static final String NOT_RUNNING_MESSAGE = "Host is not running";
 
-    interface Operation<T> {
+    interface RemoteCall<T> {
         T run() throws RemoteException, InterruptedException;
     }
 
-    interface Query<T> {
+    interface DriverQuery<T> {
         T run(Site site, HostTag tag) throws RemoteException, InterruptedException;
     }
 
-    interface Action {
+    interface DriverAction {
         void run(Site site, HostTag tag) throws RemoteException, InterruptedException;
     }
 
     /** Runs the operation, and converts a failure to a {@link MachineError} whose message starts with the prefix. */
-    static <T> T orFail(String prefix, Operation<T> operation) {
+    static <T> T callOrFail(String prefix, RemoteCall<T> operation) {
         try {
             return operation.run();
         } catch (RemoteException | UserError e) {
@@ -42,7 +42,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         }
     }
 
-    <T> T query(MachineConfig machine, Query<T> query) {
+    <T> T query(MachineConfig machine, DriverQuery<T> query) {
         Ownership owner = new Ownership("machine", machine.lineage());
         Path directory = context.store().directory(machine.name());
         // docker-machine prints no driver progress for existing hosts that it adopts.
@@ -53,11 +53,11 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
                 context.out().flush();
             }
         });
-        HostTag tag = new HostTag(owner, Address.of("host", MachineTopology.HOST), machine.name());
-        return orFail("", () -> query.run(site, tag));
+        HostTag tag = new HostTag(owner, Address.of("host", MachineTopology.HOST_NAME), machine.name());
+        return callOrFail("", () -> query.run(site, tag));
     }
 
-    void run(MachineConfig machine, Action action) {
+    void run(MachineConfig machine, DriverAction action) {
         query(machine, (site, tag) -> {
             action.run(site, tag);
             return machine;
@@ -93,7 +93,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         if (mapping.driver(machine) instanceof StatusReporter reporter) {
             return query(machine, reporter::address);
         }
-        String address = machine.text(BLOCK, "IPAddress");
+        String address = machine.text(DRIVER_BLOCK, "IPAddress");
         if (address.isEmpty() && machine.hasLineage()) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" was not fully created. To resume, run: "
                     + context.program() + " provision " + machine.name());
@@ -107,7 +107,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
             return query(machine, reporter::engineUrl);
         }
         if (state(machine) != MachineState.RUNNING) {
-            throw MachineError.failed(NOT_RUNNING);
+            throw MachineError.failed(NOT_RUNNING_MESSAGE);
         }
         String address = address(machine);
         return "tcp://" + (address.contains(":") ? "[" + address + "]" : address) + ":"
@@ -119,12 +119,12 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         if (mapping.driver(machine) instanceof StatusReporter reporter) {
             return query(machine, reporter::access);
         }
-        int enginePort = machine.number(BLOCK, "EnginePort");
+        int enginePort = machine.number(DRIVER_BLOCK, "EnginePort");
         return new MachineAccess(
                 address(machine),
-                machine.number(BLOCK, "SSHPort"),
-                machine.text(BLOCK, "SSHUser"),
-                machine.text(BLOCK, "SSHKeyPath"),
+                machine.number(DRIVER_BLOCK, "SSHPort"),
+                machine.text(DRIVER_BLOCK, "SSHUser"),
+                machine.text(DRIVER_BLOCK, "SSHKeyPath"),
                 enginePort == 0 ? MachineAccess.DEFAULT_ENGINE_PORT : enginePort);
     }
 }

@@ -14,17 +14,17 @@ import java.util.List;
  * {@code config.json}, and {@code config.json} to driver settings. {@link MachineLifecycle} then calls the driver.
  *
  * <p>To back another docker-machine driver with one of skep's own drivers, implement this interface and add a case to
- * {@link MachineDrivers#named}. See {@link VirtualBoxMapping} for an example.
+ * {@link MachineDrivers#mappingFor}. See {@link VirtualBoxMapping} for an example.
  */
 public interface DriverMapping extends AutoCloseable {
     /** The block of {@code config.json} that belongs to the driver. */
-    String BLOCK = "Driver";
+    String DRIVER_BLOCK = "Driver";
 
     /** Returns the flags that this driver adds to {@code create}. */
     List<MachineFlag> flags();
 
     /** Writes the flag values into a new machine's config. Fails with {@link io.skep.cli.machine.args.MachineError} if one is missing or invalid. */
-    void configure(MachineConfig machine, ParsedArguments flags);
+    void configure(MachineConfig machine, ParsedArguments arguments);
 
     /** Returns the driver that manages the machine. */
     Driver driver(MachineConfig machine);
@@ -36,7 +36,7 @@ public interface DriverMapping extends AutoCloseable {
      * Copies settings that were changed outside of skep into the config, so that starting the machine does not revert
      * them.
      */
-    default void refresh(MachineConfig machine, Entries actual) {}
+    default void refresh(MachineConfig machine, Entries observedSettings) {}
 
     /** Returns the SSH endpoint to store for a running host. */
     default Endpoint endpoint(Found host) {
@@ -44,7 +44,7 @@ public interface DriverMapping extends AutoCloseable {
     }
 
     /** Returns the reasons why the pre-create check fails, or an empty list if it passes. */
-    default List<String> problems(MachineConfig machine) {
+    default List<String> preCreateProblems(MachineConfig machine) {
         return driver(machine).problems(settings(machine));
     }
 

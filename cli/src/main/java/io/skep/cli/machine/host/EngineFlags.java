@@ -76,15 +76,15 @@ final class EngineFlags {
 
     /** Returns the data directory for images and containers, if an option sets one. */
     static Optional<String> dataRoot(List<String> options) {
-        return values(options, DATA_ROOT_FLAGS).reduce((_, last) -> last);
+        return valuesOfFlags(options, DATA_ROOT_FLAGS).reduce((_, last) -> last);
     }
 
     /** Returns the engine labels that the options set, each as {@code NAME=VALUE}. */
     static List<String> labels(List<String> options) {
-        return values(options, Set.of(LABEL)).toList();
+        return valuesOfFlags(options, Set.of(LABEL)).toList();
     }
 
-    private static Stream<String> values(List<String> options, Set<String> names) {
+    private static Stream<String> valuesOfFlags(List<String> options, Set<String> names) {
         return options.stream()
                 .map(option -> option.replaceFirst("^--?", "").split("=", 2))
                 .filter(parts -> parts.length == 2 && names.contains(parts[0]))
@@ -97,13 +97,13 @@ final class EngineFlags {
      */
     static Map<String, @Nullable Object> toEngineAttributes(List<String> options) {
         Map<String, @Nullable Object> attributes = new LinkedHashMap<>();
-        Map<String, @Nullable Object> rest = new LinkedHashMap<>();
+        Map<String, @Nullable Object> otherOptions = new LinkedHashMap<>();
         toDaemonFields(options).forEach((name, value) -> {
             String attribute = DEDICATED_ATTRIBUTES.getOrDefault(name, "");
-            (attribute.isEmpty() ? rest : attributes).put(attribute.isEmpty() ? name : attribute, value);
+            (attribute.isEmpty() ? otherOptions : attributes).put(attribute.isEmpty() ? name : attribute, value);
         });
-        if (!rest.isEmpty()) {
-            attributes.put("options", rest);
+        if (!otherOptions.isEmpty()) {
+            attributes.put("options", otherOptions);
         }
         return attributes;
     }
@@ -128,13 +128,13 @@ final class EngineFlags {
                         + ": skep manages the engine's listen address and TLS certificates. Remove the option.");
             }
             if (!DATA_ROOT_FLAGS.contains(name) && !name.equals(LABEL)) {
-                add(fields, name, value);
+                addDaemonField(fields, name, value);
             }
         }
         return fields;
     }
 
-    private static void add(Map<String, @Nullable Object> fields, String name, String value) {
+    private static void addDaemonField(Map<String, @Nullable Object> fields, String name, String value) {
         String plural = IRREGULAR_PLURALS.getOrDefault(name, name + "s");
         if (LIST_FLAGS.contains(name)) {
             List<Object> list = new ArrayList<>();
@@ -146,7 +146,7 @@ final class EngineFlags {
         } else if (MAP_FLAGS.contains(name)) {
             Map<String, @Nullable Object> map = new LinkedHashMap<>();
             if (fields.get(plural) instanceof Map<?, ?> existing) {
-                existing.forEach((key, each) -> map.put(String.valueOf(key), each));
+                existing.forEach((key, existingValue) -> map.put(String.valueOf(key), existingValue));
             }
             String[] parts = value.split("=", 2);
             map.put(parts[0], mapValue(name, parts[0], parts.length == 2 ? parts[1] : ""));

@@ -40,17 +40,17 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     }
 
     @Override
-    public void configure(MachineConfig machine, ParsedArguments flags) {
-        if (flags.text("generic-ip-address").isEmpty()) {
+    public void configure(MachineConfig machine, ParsedArguments arguments) {
+        if (arguments.text("generic-ip-address").isEmpty()) {
             throw MachineError.failed(
                     "Error setting machine configuration from flags provided: generic driver requires the"
                             + " --generic-ip-address option");
         }
-        machine.put(flags.text("generic-ip-address"), BLOCK, "IPAddress");
-        machine.put(flags.text("generic-ssh-user"), BLOCK, "SSHUser");
-        machine.put(flags.number("generic-ssh-port"), BLOCK, "SSHPort");
-        machine.put(flags.number("generic-engine-port"), BLOCK, "EnginePort");
-        machine.put(flags.text("generic-ssh-key"), BLOCK, "SSHKey");
+        machine.put(arguments.text("generic-ip-address"), DRIVER_BLOCK, "IPAddress");
+        machine.put(arguments.text("generic-ssh-user"), DRIVER_BLOCK, "SSHUser");
+        machine.put(arguments.number("generic-ssh-port"), DRIVER_BLOCK, "SSHPort");
+        machine.put(arguments.number("generic-engine-port"), DRIVER_BLOCK, "EnginePort");
+        machine.put(arguments.text("generic-ssh-key"), DRIVER_BLOCK, "SSHKey");
     }
 
     @Override
@@ -61,14 +61,14 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     @Override
     public Entries settings(MachineConfig machine) {
         return Entries.of(Map.of(
-                "address", Values.text(machine.text(BLOCK, "IPAddress")),
-                "port", Values.number(machine.number(BLOCK, "SSHPort")),
-                "user", Values.text(machine.text(BLOCK, "SSHUser"))));
+                "address", Values.text(machine.text(DRIVER_BLOCK, "IPAddress")),
+                "port", Values.number(machine.number(DRIVER_BLOCK, "SSHPort")),
+                "user", Values.text(machine.text(DRIVER_BLOCK, "SSHUser"))));
     }
 
     @Override
-    public List<String> problems(MachineConfig machine) {
-        String key = machine.text(BLOCK, "SSHKey");
+    public List<String> preCreateProblems(MachineConfig machine) {
+        String key = machine.text(DRIVER_BLOCK, "SSHKey");
         return key.isEmpty() || Files.exists(Path.of(key))
                 ? List.of()
                 : List.of("SSH key does not exist: \\\"" + key + "\\\"");
@@ -76,15 +76,15 @@ record GenericMapping(MachineContext context) implements DriverMapping {
 
     @Override
     public void importFiles(MachineConfig machine) {
-        String key = machine.text(BLOCK, "SSHKey");
+        String key = machine.text(DRIVER_BLOCK, "SSHKey");
         context.out()
                 .println("(" + machine.name() + ") "
                         + (key.isEmpty()
                                 ? "No SSH key specified. Assuming an existing key at the default location."
                                 : "Importing SSH key..."));
-        Optional<Path> stored = key.isEmpty() ? defaultKey() : Optional.of(importKey(machine, key));
-        stored.ifPresent(path -> {
-            machine.put(path.toString(), BLOCK, "SSHKeyPath");
+        Optional<Path> keyPath = key.isEmpty() ? defaultKey() : Optional.of(importKey(machine, key));
+        keyPath.ifPresent(path -> {
+            machine.put(path.toString(), DRIVER_BLOCK, "SSHKeyPath");
             context.store().save(machine);
         });
     }
@@ -106,8 +106,8 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     private Path importKey(MachineConfig machine, String key) {
         String name = String.valueOf(Path.of(key).getFileName());
         // The docker client's TLS files go into the same directory and would overwrite a key of the same name.
-        boolean reserved = List.of("ca.pem", "cert.pem", "key.pem").contains(name);
-        Path target = context.store().directory(machine.name()).resolve(reserved ? "ssh-" + name : name);
+        boolean isReservedName = List.of("ca.pem", "cert.pem", "key.pem").contains(name);
+        Path target = context.store().directory(machine.name()).resolve(isReservedName ? "ssh-" + name : name);
         copy(Path.of(key), target);
         if (Files.exists(Path.of(key + ".pub"))) {
             copy(Path.of(key + ".pub"), Path.of(target + ".pub"));

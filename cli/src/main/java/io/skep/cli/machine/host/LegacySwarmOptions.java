@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
  * preceded swarm mode.
  */
 public final class LegacySwarmOptions {
-    private static final String OPTIONS = "HostOptions";
-    private static final String SWARM = "SwarmOptions";
+    private static final String HOST_OPTIONS = "HostOptions";
+    private static final String SWARM_OPTIONS = "SwarmOptions";
     private static final List<String> STRATEGIES = List.of("spread", "binpack", "random");
 
     private LegacySwarmOptions() {}
 
     /** Validates the Swarm options before the machine is created. Fails with {@link MachineError#preCreateCheckFailed}. */
     public static void check(MachineConfig machine) {
-        if (!machine.bool(OPTIONS, SWARM, "IsSwarm")) {
+        if (!machine.bool(HOST_OPTIONS, SWARM_OPTIONS, "IsSwarm")) {
             return;
         }
-        if (machine.text(OPTIONS, SWARM, "Discovery").isEmpty()) {
+        if (machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Discovery").isEmpty()) {
             throw MachineError.preCreateCheckFailed(
                     "Error with pre-create check: \"--swarm requires --swarm-discovery, such as"
                             + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
         }
-        String strategy = machine.text(OPTIONS, SWARM, "Strategy");
+        String strategy = machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Strategy");
         if (!STRATEGIES.contains(strategy)) {
             throw MachineError.preCreateCheckFailed("Error with pre-create check: \"unknown --swarm-strategy "
                     + strategy + "; use one of " + String.join(", ", STRATEGIES) + "\"");
@@ -40,21 +40,21 @@ public final class LegacySwarmOptions {
      * Returns the {@code legacy_swarm} block of the machine's topology, or an empty map if the machine is not in a
      * Swarm.
      */
-    static Map<String, @Nullable Object> block(MachineConfig machine, MachineAccess access) {
+    static Map<String, @Nullable Object> toTopologyBlock(MachineConfig machine, MachineAccess access) {
         Map<String, @Nullable Object> block = new LinkedHashMap<>();
-        if (!machine.bool(OPTIONS, SWARM, "IsSwarm")) {
+        if (!machine.bool(HOST_OPTIONS, SWARM_OPTIONS, "IsSwarm")) {
             return block;
         }
-        boolean manager = machine.bool(OPTIONS, SWARM, "Master");
-        block.put("role", manager ? "manager" : "agent");
-        block.put("agent", !manager || machine.bool(OPTIONS, SWARM, "Agent"));
-        block.put("discovery", machine.text(OPTIONS, SWARM, "Discovery"));
-        block.put("strategy", machine.text(OPTIONS, SWARM, "Strategy"));
-        block.put("image", machine.text(OPTIONS, SWARM, "Image"));
-        block.put("listen", machine.text(OPTIONS, SWARM, "Host"));
-        block.put("options", stripDashes(machine.list(OPTIONS, SWARM, "ArbitraryFlags")));
-        block.put("join_options", stripDashes(machine.list(OPTIONS, SWARM, "ArbitraryJoinFlags")));
-        block.put("experimental", machine.bool(OPTIONS, SWARM, "IsExperimental"));
+        boolean isManager = machine.bool(HOST_OPTIONS, SWARM_OPTIONS, "Master");
+        block.put("role", isManager ? "manager" : "agent");
+        block.put("agent", !isManager || machine.bool(HOST_OPTIONS, SWARM_OPTIONS, "Agent"));
+        block.put("discovery", machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Discovery"));
+        block.put("strategy", machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Strategy"));
+        block.put("image", machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Image"));
+        block.put("listen", machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Host"));
+        block.put("options", stripDashes(machine.list(HOST_OPTIONS, SWARM_OPTIONS, "ArbitraryFlags")));
+        block.put("join_options", stripDashes(machine.list(HOST_OPTIONS, SWARM_OPTIONS, "ArbitraryJoinFlags")));
+        block.put("experimental", machine.bool(HOST_OPTIONS, SWARM_OPTIONS, "IsExperimental"));
         block.put("engine_port", access.enginePort());
         return block;
     }
@@ -65,11 +65,12 @@ public final class LegacySwarmOptions {
 
     /** Returns the URL of the machine's Swarm manager. Fails if the machine is not a Swarm master. */
     public static String managerUrl(MachineConfig machine, String engineUrl) {
-        if (!machine.bool(OPTIONS, SWARM, "Master")) {
+        if (!machine.bool(HOST_OPTIONS, SWARM_OPTIONS, "Master")) {
             throw MachineError.failed("\"" + machine.name()
                     + "\" is not a swarm master. The --swarm flag is intended for use with swarm masters");
         }
-        return "tcp://" + URI.create(engineUrl).getHost() + ":" + port(machine.text(OPTIONS, SWARM, "Host"));
+        return "tcp://" + URI.create(engineUrl).getHost() + ":"
+                + port(machine.text(HOST_OPTIONS, SWARM_OPTIONS, "Host"));
     }
 
     /** Returns the engine's URL with its port replaced by the Swarm manager's port. */

@@ -58,15 +58,15 @@ public interface MachineContext {
      * Returns the path given by a global TLS flag. If the flag is not set, returns the path of {@code file} in the
      * store's certificate directory.
      */
-    default Path certificate(String flag, String file) {
+    default Path tlsFile(String flag, String file) {
         String path = globals().text(flag);
         return path.isEmpty()
                 ? store().certificateDirectory().resolve(file)
                 : Path.of(path).toAbsolutePath();
     }
 
-    /** Like {@link #certificate(String, String)}, but prefers the path that the machine was created with. */
-    default Path certificate(MachineConfig machine, String flag, String file) {
+    /** Like {@link #tlsFile(String, String)}, but prefers the path that the machine was created with. */
+    default Path tlsFile(MachineConfig machine, String flag, String file) {
         String field = switch (flag) {
             case "tls-ca-cert" -> "CaCertPath";
             case "tls-ca-key" -> "CaPrivateKeyPath";
@@ -74,7 +74,7 @@ public interface MachineContext {
             case "tls-client-key" -> "ClientKeyPath";
             default -> throw new IllegalArgumentException("not a TLS flag: " + flag);
         };
-        String stored = machine.text("HostOptions", "AuthOptions", field);
-        return stored.isEmpty() ? certificate(flag, file) : Path.of(stored).toAbsolutePath();
+        String storedPath = machine.text("HostOptions", "AuthOptions", field);
+        return storedPath.isEmpty() ? tlsFile(flag, file) : Path.of(storedPath).toAbsolutePath();
     }
 }

@@ -14,22 +14,22 @@ import java.util.Optional;
 public record MachineDrivers(MachineContext context) {
 
     /** Returns the mapping for a value of {@code --driver}. Drivers that skep implements itself take precedence over plugins. */
-    public DriverMapping named(String name) {
+    public DriverMapping mappingFor(String name) {
         return switch (name) {
             case VirtualBoxMapping.NAME -> new VirtualBoxMapping(context);
-            default -> dockerMachineDriver(name);
+            default -> dockerMachineMapping(name);
         };
     }
 
-    private DriverMapping dockerMachineDriver(String name) {
+    private DriverMapping dockerMachineMapping(String name) {
         return switch (name) {
             case "none" -> new NoneMapping();
             case "generic" -> new GenericMapping(context);
-            default -> plugin(name);
+            default -> pluginMapping(name);
         };
     }
 
-    private DriverMapping plugin(String name) {
+    private DriverMapping pluginMapping(String name) {
         Plugins plugins = Plugins.onPath(context.commandContext().environment().getOrDefault("PATH", ""));
         if (!plugins.isInstalled(name)) {
             throw MachineError.failed("Driver \"" + name + "\" not found. Do you have the plugin binary"
@@ -46,20 +46,20 @@ public record MachineDrivers(MachineContext context) {
         return context.topology()
                 .filter(_ -> TopologyMachines.isTopologyHost(machine))
                 .<MachineReader>map(topology -> new TopologyMachines(topology, context.commandContext()))
-                .orElseGet(() -> new DriverClient(context, mapping(machine)));
+                .orElseGet(() -> new DriverClient(context, mappingOfExisting(machine)));
     }
 
     /** Returns the operations that create, start, stop and remove a machine in the store. */
     public MachineLifecycle lifecycle(MachineConfig machine) {
-        return new MachineLifecycle(context, mapping(machine), machine);
+        return new MachineLifecycle(context, mappingOfExisting(machine), machine);
     }
 
     /**
      * Returns the mapping for an existing machine. A machine that a plugin created keeps using that plugin, even if
      * skep has a driver of the same name.
      */
-    private DriverMapping mapping(MachineConfig machine) {
-        return machine.hasLineage() ? named(machine.driverName()) : dockerMachineDriver(machine.driverName());
+    private DriverMapping mappingOfExisting(MachineConfig machine) {
+        return machine.hasLineage() ? mappingFor(machine.driverName()) : dockerMachineMapping(machine.driverName());
     }
 
     /** Returns the directory with the TLS files that the Docker client needs for the machine's engine. */
@@ -70,7 +70,7 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /** Returns a TLS client for the machine's engine at the given URL. */
-    public TlsEngineClient client(MachineConfig machine, String url) {
+    public TlsEngineClient engineClient(MachineConfig machine, String url) {
         String authority = URI.create(url).getAuthority();
         Optional<Path> directory = reader(machine).certificateDirectory(machine);
         return directory.isPresent()
@@ -81,15 +81,15 @@ public record MachineDrivers(MachineContext context) {
                         directory.get().resolve("key.pem"))
                 : new TlsEngineClient(
                         authority,
-                        context.certificate(machine, "tls-ca-cert", "ca.pem"),
-                        context.certificate(machine, "tls-client-cert", "cert.pem"),
-                        context.certificate(machine, "tls-client-key", "key.pem"));
+                        context.tlsFile(machine, "tls-ca-cert", "ca.pem"),
+                        context.tlsFile(machine, "tls-client-cert", "cert.pem"),
+                        context.tlsFile(machine, "tls-client-key", "key.pem"));
     }
 
     /** Returns the version of the machine's engine. Fails if the engine does not respond. */
-    public String version(MachineConfig machine, String url) throws InterruptedException {
+    public String engineVersion(MachineConfig machine, String url) throws InterruptedException {
         try {
-            return client(machine, url).version();
+            return engineClient(machine, url).version();
         } catch (IOException | IllegalArgumentException | NullPointerException e) {
             throw MachineError.failed("Unable to query docker version: Cannot connect to the docker engine endpoint");
         } catch (GeneralSecurityException e) {
@@ -124,7 +124,7 @@ public record MachineDrivers(MachineContext context) {
             if (URI.create(url).getPort() < 0) {
                 return Optional.of("missing port in address");
             }
-            client(machine, url).handshake();
+            engineClient(machine, url).handshake();
             return Optional.empty();
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             return Optional.of(Objects.requireNonNullElse(e.getMessage(), e.toString()));

@@ -42,8 +42,8 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
     }
 
     /** Stores the public host key that the driver reported when it created the machine. */
-    void store(MachineAccess access, String line) {
-        context.store().write(file(), access.knownHostsName() + " " + line + "\n");
+    void save(MachineAccess access, String publicKey) {
+        context.store().write(file(), access.knownHostsName() + " " + publicKey + "\n");
     }
 
     /** Rewrites the stored keys for the machine's current address, which may have changed. */

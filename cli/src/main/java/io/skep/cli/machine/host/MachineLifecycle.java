@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import static io.skep.cli.machine.host.DriverMapping.BLOCK;
+import static io.skep.cli.machine.host.DriverMapping.DRIVER_BLOCK;
 
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
@@ -40,9 +40,9 @@ public final class MachineLifecycle {
     }
 
     /** Runs the pre-create check, which changes nothing. Fails with {@link MachineError#preCreateCheckFailed}. */
-    public void check() {
+    public void runPreCreateCheck() {
         try {
-            List<String> problems = mapping.problems(machine);
+            List<String> problems = mapping.preCreateProblems(machine);
             if (!problems.isEmpty()) {
                 throw MachineError.failed(String.join(" ", problems));
             }
@@ -55,22 +55,22 @@ public final class MachineLifecycle {
 
     /** Creates the host, or completes an interrupted creation. Safe to repeat. */
     public void create() {
-        if (machine.hasLineage() && !machine.text(BLOCK, "IPAddress").isEmpty()) {
+        if (machine.hasLineage() && !machine.text(DRIVER_BLOCK, "IPAddress").isEmpty()) {
             mapping.refresh(machine, client.find(machine).settings());
         }
         Found host = client.query(machine, driver::create);
         if (machine.hasLineage()) {
-            store(mapping.endpoint(host));
+            saveEndpoint(mapping.endpoint(host));
         }
     }
 
-    private void store(Endpoint ssh) {
-        machine.put(ssh.address(), BLOCK, "IPAddress");
-        machine.put(ssh.user(), BLOCK, "SSHUser");
-        machine.put(ssh.port(), BLOCK, "SSHPort");
-        machine.put(ssh.credentials().key().map(Path::toString).orElse(""), BLOCK, "SSHKeyPath");
+    private void saveEndpoint(Endpoint ssh) {
+        machine.put(ssh.address(), DRIVER_BLOCK, "IPAddress");
+        machine.put(ssh.user(), DRIVER_BLOCK, "SSHUser");
+        machine.put(ssh.port(), DRIVER_BLOCK, "SSHPort");
+        machine.put(ssh.credentials().key().map(Path::toString).orElse(""), DRIVER_BLOCK, "SSHKeyPath");
         if (ssh.trust() instanceof HostTrust.PublicKey(String line)) {
-            new MachineHostKey(context, machine).store(client.access(machine), line);
+            new MachineHostKey(context, machine).save(client.access(machine), line);
         }
         context.store().save(machine);
     }
@@ -85,17 +85,17 @@ public final class MachineLifecycle {
             // Driver.create starts a stopped host too, and returns its endpoint, which may have changed.
             create();
         } else {
-            power(Power.ON, "start", "started");
+            setPower(Power.ON, "start", "started");
         }
         awaitEngine();
     }
 
     public void stop() {
-        power(Power.OFF, "stop", "stopped");
+        setPower(Power.OFF, "stop", "stopped");
     }
 
     public void kill() {
-        power(Power.KILLED, "kill", "killed");
+        setPower(Power.KILLED, "kill", "killed");
     }
 
     /**
@@ -114,7 +114,7 @@ public final class MachineLifecycle {
         } else if (mapping.hasSsh()) {
             rebootOverSsh();
         } else {
-            throw unsupported("restart", "restarted");
+            throw unsupportedError("restart", "restarted");
         }
     }
 
@@ -123,15 +123,15 @@ public final class MachineLifecycle {
         client.run(machine, driver::destroy);
     }
 
-    private void power(Power desired, String verb, String participle) {
+    private void setPower(Power desired, String verb, String participle) {
         if (!(driver instanceof PowerControl powerControl)
                 || !powerControl.supportedPowerStates(mapping.settings(machine)).contains(desired)) {
-            throw unsupported(verb, participle);
+            throw unsupportedError(verb, participle);
         }
         client.run(machine, (site, tag) -> powerControl.setPower(site, tag, desired));
     }
 
-    private MachineError unsupported(String verb, String participle) {
+    private MachineError unsupportedError(String verb, String participle) {
         return MachineError.failed(
                 mapping.hasSsh()
                         ? machine.driverName() + " driver does not support " + verb
@@ -144,10 +144,10 @@ public final class MachineLifecycle {
      */
     private void awaitEngine() throws InterruptedException {
         new MachineHostKey(context, machine).updateAddress(client.access(machine));
-        URI engine = URI.create(client.url(machine));
+        URI engineUrl = URI.create(client.url(machine));
         await(
-                () -> TcpPortCheck.isOpen(engine.getHost(), engine.getPort()),
-                "is running, but no Docker Engine is listening at " + engine + ". To provision the machine, run: "
+                () -> TcpPortCheck.isOpen(engineUrl.getHost(), engineUrl.getPort()),
+                "is running, but no Docker Engine is listening at " + engineUrl + ". To provision the machine, run: "
                         + context.program() + " provision " + machine.name());
     }
 
@@ -169,9 +169,9 @@ public final class MachineLifecycle {
         }
     }
 
-    private void await(BooleanSupplier condition, String failure) throws InterruptedException {
+    private void await(BooleanSupplier condition, String timeoutMessage) throws InterruptedException {
         if (!RetryPolicy.ofTimeout(BOOT_TIMEOUT, POLL_INTERVAL).await(condition::getAsBoolean)) {
-            throw MachineError.failed("Machine \"" + machine.name() + "\" " + failure);
+            throw MachineError.failed("Machine \"" + machine.name() + "\" " + timeoutMessage);
         }
     }
 }

@@ -37,7 +37,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
             .or(Command.mutating("reboot"));
     private static final String PERSIST_HOSTNAME_SCRIPT = """
             echo "$1" > /etc/hostname && { grep -qx "127.0.1.1 $1" /etc/hosts || printf '\\n127.0.1.1 %s\\n' "$1" >> /etc/hosts; }""";
-    private static final Address HOST = Address.of("host", MachineTopology.HOST);
+    private static final Address HOST = Address.of("host", MachineTopology.HOST_NAME);
 
     /** Provisions the machine so that it matches its stored config. */
     public void apply() throws InterruptedException {
@@ -46,15 +46,17 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
 
     /** Provisions the machine with a new key and certificate for the engine. */
     public void renewCertificates() throws InterruptedException {
-        applyTopology(context.commandContext().pace().now().toString(), storedEngine());
+        applyTopology(context.commandContext().clock().now().toString(), storedEngine());
     }
 
     /** Provisions the machine with the latest engine that its package repositories offer. */
     public void upgrade() throws InterruptedException {
         requireSsh();
-        String id = "newest-engine-" + context.commandContext().pace().now().toEpochMilli();
-        applyTopology(readSetting("renewal"),
-                withConnection(connection -> DesiredEngine.latest(machine.name(), connection, id)));
+        String operationId =
+                "newest-engine-" + context.commandContext().clock().now().toEpochMilli();
+        applyTopology(
+                readSetting("renewal"),
+                withConnection(connection -> DesiredEngine.latest(machine.name(), connection, operationId)));
     }
 
     /** Reboots the machine, which drops its connections. */
@@ -76,12 +78,14 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     private <T> T withConnection(RemoteOperation<T> operation) throws InterruptedException {
-        Entries outputs = new LocalPaths(directory()).resolve(hostOutputs());
+        Entries outputs = new LocalPaths(topologyDirectory()).resolve(hostOutputs());
         try (HostConnections connections = context.commandContext()
                 .components()
                 .get()
                 .connectionFactory()
-                .apply(directory().resolve(".skep"), context.commandContext().pace())) {
+                .apply(
+                        topologyDirectory().resolve(".skep"),
+                        context.commandContext().clock())) {
             return operation.run(connections.connect(HOST, outputs));
         } catch (RemoteException | UserError e) {
             throw MachineError.failed(String.valueOf(e.getMessage()));
@@ -101,16 +105,16 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     private Optional<Entries> storedHostOutputs() {
-        return SkepCommand.inDirectory(directory(), context.commandContext())
+        return SkepCommand.inDirectory(topologyDirectory(), context.commandContext())
                 .state()
                 .flatMap(state -> Optional.ofNullable(state.resources().get(HOST)))
                 .map(ResourceState::outputs);
     }
 
-    private void applyTopology(String renewal, DesiredEngine engine) throws InterruptedException {
+    private void applyTopology(String renewalToken, DesiredEngine engine) throws InterruptedException {
         requireSsh();
-        writeTopology(renewal, engine);
-        writeSetting("renewal", renewal);
+        writeTopology(renewalToken, engine);
+        writeSetting("renewal", renewalToken);
         writeSetting("version", engine.format());
         if (readSetting("prepared").isEmpty()) {
             // Apply the host resource first, because the machine's address may differ from the one in the state.
@@ -131,35 +135,36 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
                 .or(Command.mutating("sysctl", "-qw", "kernel.hostname=" + machine.name()))
                 .and(Command.mutating("sh", "-c", PERSIST_HOSTNAME_SCRIPT, "sh", machine.name()));
         if (withConnection(connection -> connection.run(command, _ -> {}, context.err()::println)) != 0) {
-            throw failure("setting the hostname failed");
+            throw resumableError("setting the hostname failed");
         }
     }
 
     private void runInstallScript(InstallUrl script) throws InterruptedException {
-        String id = "install-url-" + context.commandContext().pace().now().toEpochMilli();
+        String operationId =
+                "install-url-" + context.commandContext().clock().now().toEpochMilli();
         CommandResult result = withConnection(connection ->
-                connection.runDetached(id, script.install(HostFacts.of(connection)), line -> {
+                connection.runDetached(operationId, script.install(HostFacts.of(connection)), line -> {
                     context.out().println("(" + machine.name() + ") " + line);
                     context.out().flush();
                 }));
         if (!result.isSuccess()) {
-            throw failure("the --engine-install-url script exited with code " + result.exitCode());
+            throw resumableError("the --engine-install-url script exited with code " + result.exitCode());
         }
     }
 
-    private void writeTopology(String renewal, DesiredEngine engine) throws InterruptedException {
+    private void writeTopology(String renewalToken, DesiredEngine engine) throws InterruptedException {
         MachineAccess access = context.drivers().reader(machine).access(machine);
         new MachineHostKey(context, machine).scanIfUnknown(access);
         MachineTopology topology = new MachineTopology(
                 machine,
                 access,
                 List.of(
-                        context.certificate(machine, "tls-ca-cert", "ca.pem"),
-                        context.certificate(machine, "tls-ca-key", "ca-key.pem")),
+                        context.tlsFile(machine, "tls-ca-cert", "ca.pem"),
+                        context.tlsFile(machine, "tls-ca-key", "ca-key.pem")),
                 context.store().directory(machine.name()),
-                renewal,
+                renewalToken,
                 engine);
-        context.store().write(directory().resolve("topology.json"), topology.toJson());
+        context.store().write(topologyDirectory().resolve("topology.json"), topology.toJson());
     }
 
     private void requireSsh() {
@@ -170,21 +175,21 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     private void runSkep(String command, String... extraArgs) {
-        List<String> args =
-                new ArrayList<>(List.of("-chdir=" + directory(), command, "-auto-approve", "-input=false", "-summary"));
+        List<String> args = new ArrayList<>(
+                List.of("-chdir=" + topologyDirectory(), command, "-auto-approve", "-input=false", "-summary"));
         args.addAll(List.of(extraArgs));
         int exitCode = context.skep().run(args, context.commandContext());
         if (exitCode != ExitCode.SUCCESS.number()) {
-            throw failure("provisioning failed with the errors above");
+            throw resumableError("provisioning failed with the errors above");
         }
     }
 
-    private MachineError failure(String reason) {
+    private MachineError resumableError(String reason) {
         return MachineError.failed("Machine \"" + machine.name() + "\": " + reason + ". To resume, run: "
                 + context.program() + " provision " + machine.name());
     }
 
-    private Path directory() {
+    private Path topologyDirectory() {
         return context.store().directory(machine.name()).resolve(DIRECTORY_NAME);
     }
 
@@ -193,7 +198,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     }
 
     private String readSetting(String name) {
-        Path file = directory().resolve(name);
+        Path file = topologyDirectory().resolve(name);
         try {
             return Files.exists(file) ? Files.readString(file).strip() : "";
         } catch (IOException e) {
@@ -203,7 +208,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
 
     private void writeSetting(String name, String value) {
         if (!value.isEmpty()) {
-            context.store().write(directory().resolve(name), value + "\n");
+            context.store().write(topologyDirectory().resolve(name), value + "\n");
         }
     }
 }

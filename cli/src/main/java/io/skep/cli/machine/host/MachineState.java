@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.drivers.machine.Plugin.Power;
+import io.skep.drivers.machine.Plugin.PluginMachineState;
 
 /** The state of a machine. {@link #toString} returns the name that Docker Machine prints. */
 public enum MachineState {
@@ -21,7 +21,7 @@ public enum MachineState {
     }
 
     /** Converts the power state that a plugin reports. */
-    static MachineState of(Power power) {
+    static MachineState of(PluginMachineState power) {
         return switch (power) {
             case UNKNOWN -> UNKNOWN;
             case RUNNING -> RUNNING;

@@ -30,18 +30,18 @@ public record MachineTopology(
         DesiredEngine desiredEngine) {
 
     /** The name of the host resource in the topology, which is the same for every machine. */
-    static final String HOST = "machine";
+    static final String HOST_NAME = "machine";
 
     /** Returns the topology as JSON, which skep accepts as an alternative to HCL. */
     public String toJson() {
         Map<String, @Nullable Object> topology = new LinkedHashMap<>();
         topology.put("skep", Map.of("name", "machine-" + machine.name().replace('.', '-')));
-        topology.put("tls", tls());
-        topology.put("host", Map.of(HOST, host()));
+        topology.put("tls", tlsBlock());
+        topology.put("host", Map.of(HOST_NAME, hostBlock()));
         return GoJson.pretty(topology) + "\n";
     }
 
-    private Map<String, @Nullable Object> tls() {
+    private Map<String, @Nullable Object> tlsBlock() {
         Map<String, @Nullable Object> ca = new LinkedHashMap<>();
         ca.put("certificate", "${file(" + quote(caFiles.getFirst()) + ")}");
         ca.put("key", "${sensitive(file(" + quote(caFiles.getLast()) + "))}");
@@ -54,7 +54,7 @@ public record MachineTopology(
         return tls;
     }
 
-    private Map<String, @Nullable Object> host() {
+    private Map<String, @Nullable Object> hostBlock() {
         Map<String, @Nullable Object> generic = new LinkedHashMap<>();
         generic.put("address", escape(access.address()));
         generic.put("user", escape(access.user()));
@@ -67,15 +67,15 @@ public record MachineTopology(
         host.put("name", escape(machine.name()));
         // The host already exists at this point, so the generic driver adopts it, whichever driver created it.
         host.put("driver", Map.of("generic", generic));
-        host.put("engine", engine());
-        Map<String, @Nullable Object> legacy = LegacySwarmOptions.block(machine, access);
+        host.put("engine", engineBlock());
+        Map<String, @Nullable Object> legacy = LegacySwarmOptions.toTopologyBlock(machine, access);
         if (!legacy.isEmpty()) {
             host.put("legacy_swarm", escapeAll(legacy));
         }
         return host;
     }
 
-    private Map<String, @Nullable Object> engine() {
+    private Map<String, @Nullable Object> engineBlock() {
         Map<String, @Nullable Object> engine = new LinkedHashMap<>();
         putIfNotEmpty(engine, "version", desiredEngine.version());
         putIfNotEmpty(
@@ -138,7 +138,7 @@ public record MachineTopology(
         if (map.get(name) instanceof List<?> existing) {
             merged.addAll(existing);
         }
-        values.forEach(each -> merged.add(escape(each)));
+        values.forEach(value -> merged.add(escape(value)));
         if (!merged.isEmpty()) {
             map.put(name, merged);
         }
@@ -150,7 +150,7 @@ public record MachineTopology(
             case List<?> list -> list.stream().map(MachineTopology::escapeAll).toList();
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> escaped = new LinkedHashMap<>();
-                map.forEach((name, each) -> escaped.put(String.valueOf(name), escapeAll(each)));
+                map.forEach((name, element) -> escaped.put(String.valueOf(name), escapeAll(element)));
                 yield escaped;
             }
             case null, default -> value;

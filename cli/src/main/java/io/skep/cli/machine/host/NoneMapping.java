@@ -22,19 +22,19 @@ final class NoneMapping implements DriverMapping {
     }
 
     @Override
-    public void configure(MachineConfig machine, ParsedArguments flags) {
-        String url = flags.text("url");
+    public void configure(MachineConfig machine, ParsedArguments arguments) {
+        String url = arguments.text("url");
         if (url.isEmpty()) {
             throw MachineError.failed(
                     "Error setting machine configuration from flags provided: --url option is required when no driver is selected");
         }
-        machine.put(url, BLOCK, "URL");
-        machine.put(url.replaceFirst("^[a-z]+://", ""), BLOCK, "IPAddress");
+        machine.put(url, DRIVER_BLOCK, "URL");
+        machine.put(url.replaceFirst("^[a-z]+://", ""), DRIVER_BLOCK, "IPAddress");
     }
 
     @Override
     public Driver driver(MachineConfig machine) {
-        return new EngineUrlDriver(machine.text(BLOCK, "URL"), machine.text(BLOCK, "IPAddress"));
+        return new EngineUrlDriver(machine.text(DRIVER_BLOCK, "URL"), machine.text(DRIVER_BLOCK, "IPAddress"));
     }
 
     @Override

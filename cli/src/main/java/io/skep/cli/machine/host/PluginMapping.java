@@ -40,7 +40,7 @@ final class PluginMapping implements DriverMapping {
 
     @Override
     public List<MachineFlag> flags() {
-        return DriverClient.orFail("", () -> {
+        return DriverClient.callOrFail("", () -> {
             try (Plugin plugin = plugins.start(name, context.err()::println)) {
                 return plugin.flags().stream().map(PluginMapping::toFlag).toList();
             }
@@ -48,15 +48,15 @@ final class PluginMapping implements DriverMapping {
     }
 
     @Override
-    public void configure(MachineConfig machine, ParsedArguments flags) {
-        String config = DriverClient.orFail("Error setting machine configuration from flags provided: ", () -> {
+    public void configure(MachineConfig machine, ParsedArguments arguments) {
+        String config = DriverClient.callOrFail("Error setting machine configuration from flags provided: ", () -> {
             StoredPluginDriver driver = driver(machine);
             Plugin plugin = driver.launch(context.out());
             configuredPlugin = Optional.of(plugin);
-            driver.configure(plugin, options(flags, plugin.flags()));
+            driver.configure(plugin, options(arguments, plugin.flags()));
             return plugin.config();
         });
-        GoJson.parseObject(config).forEach((field, value) -> machine.put(value, BLOCK, field));
+        GoJson.parseObject(config).forEach((field, value) -> machine.put(value, DRIVER_BLOCK, field));
     }
 
     @Override
@@ -87,18 +87,18 @@ final class PluginMapping implements DriverMapping {
         return new MachineFlag(
                 flag.name(),
                 "",
-                kind(flag.kind()),
+                toValueType(flag.kind()),
                 defaultValue,
                 String.join(", $", flag.environmentVariables()),
                 flag.usage());
     }
 
-    private static MachineFlag.Kind kind(PluginFlag.Kind kind) {
+    private static MachineFlag.ValueType toValueType(PluginFlag.FlagType kind) {
         return switch (kind) {
-            case STRING -> MachineFlag.Kind.TEXT;
-            case INT -> MachineFlag.Kind.NUMBER;
-            case BOOL -> MachineFlag.Kind.BOOLEAN;
-            case STRING_LIST -> MachineFlag.Kind.LIST;
+            case STRING -> MachineFlag.ValueType.TEXT;
+            case INT -> MachineFlag.ValueType.NUMBER;
+            case BOOL -> MachineFlag.ValueType.BOOLEAN;
+            case STRING_LIST -> MachineFlag.ValueType.LIST;
         };
     }
 
@@ -114,13 +114,14 @@ final class PluginMapping implements DriverMapping {
         for (PluginFlag flag : pluginFlags) {
             options = options.with(
                     flag.name(),
-                    flag.encode(pluginFlagValue(arguments, flag, context.commandContext().environment())));
+                    flag.encode(pluginFlagValue(
+                            arguments, flag, context.commandContext().environment())));
         }
         return options;
     }
 
     private static GobInterfaceValue sharedFlagValue(ParsedArguments arguments, MachineFlag flag) {
-        return switch (flag.kind()) {
+        return switch (flag.valueType()) {
             case TEXT -> new GobInterfaceValue("string", Values.text(arguments.text(flag.name())));
             case NUMBER -> new GobInterfaceValue("int", Values.number(arguments.number(flag.name())));
             case BOOLEAN -> new GobInterfaceValue("bool", Values.bool(arguments.bool(flag.name())));
@@ -130,14 +131,15 @@ final class PluginMapping implements DriverMapping {
 
     /** Returns the value from the command line, else from the environment, else the default. */
     private static Value pluginFlagValue(ParsedArguments arguments, PluginFlag flag, Map<String, String> environment) {
-        List<String> explicit = arguments.explicitValues(flag.name());
-        if (explicit.isEmpty()) {
+        List<String> explicitValues = arguments.explicitValues(flag.name());
+        if (explicitValues.isEmpty()) {
             return flag.fromEnvironment(environment).orElse(flag.defaultValue());
         }
         return switch (flag.kind()) {
-            case STRING, INT -> flag.convert(Values.text(explicit.getLast())).orElse(flag.defaultValue());
+            case STRING, INT ->
+                flag.convert(Values.text(explicitValues.getLast())).orElse(flag.defaultValue());
             case BOOL -> Values.bool(arguments.bool(flag.name()));
-            case STRING_LIST -> Values.texts(explicit);
+            case STRING_LIST -> Values.texts(explicitValues);
         };
     }
 }

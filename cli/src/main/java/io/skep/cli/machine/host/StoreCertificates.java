@@ -4,7 +4,7 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.LocalMutex;
 import io.skep.plans.remote.RemoteException;
-import io.skep.provision.tls.StoreAuthority;
+import io.skep.provision.tls.StandaloneAuthority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,14 +36,14 @@ public record StoreCertificates(MachineContext context) {
      * make each other's machines unreachable.
      */
     private void withLock(Runnable action) throws InterruptedException {
-        Path lock = context.store().certificatesLock();
+        Path lockFile = context.store().certificatesLock();
         try {
-            LocalMutex.withLock(lock, () -> {
+            LocalMutex.withLock(lockFile, () -> {
                 action.run();
-                return lock;
+                return lockFile;
             });
         } catch (IOException | RemoteException e) {
-            throw MachineError.failed("cannot lock " + lock + ": " + e.getMessage());
+            throw MachineError.failed("cannot lock " + lockFile + ": " + e.getMessage());
         }
     }
 
@@ -70,10 +70,10 @@ public record StoreCertificates(MachineContext context) {
      */
     public void renewExpired() throws InterruptedException {
         withLock(() -> {
-            if (expiration(caCertificate()).isPresent()) {
+            if (describeIfExpired(caCertificate()).isPresent()) {
                 createCa();
                 createClientCertificate();
-            } else if (expiration(clientCertificate()).isPresent()) {
+            } else if (describeIfExpired(clientCertificate()).isPresent()) {
                 createClientCertificate();
             }
             createMissing();
@@ -85,34 +85,31 @@ public record StoreCertificates(MachineContext context) {
      */
     public void copyTo(MachineConfig machine) {
         Path directory = context.store().directory(machine.name());
-        context.store()
-                .write(directory.resolve("ca.pem"), readFile(context.certificate(machine, "tls-ca-cert", "ca.pem")));
+        context.store().write(directory.resolve("ca.pem"), readFile(context.tlsFile(machine, "tls-ca-cert", "ca.pem")));
         context.store()
                 .write(
                         directory.resolve("cert.pem"),
-                        readFile(context.certificate(machine, "tls-client-cert", "cert.pem")));
+                        readFile(context.tlsFile(machine, "tls-client-cert", "cert.pem")));
         context.store()
-                .write(
-                        directory.resolve("key.pem"),
-                        readFile(context.certificate(machine, "tls-client-key", "key.pem")));
+                .write(directory.resolve("key.pem"), readFile(context.tlsFile(machine, "tls-client-key", "key.pem")));
     }
 
     private void requireUnexpiredCa() {
-        expiration(caCertificate()).ifPresent(expiration -> {
+        describeIfExpired(caCertificate()).ifPresent(expiredPhrase -> {
             throw MachineError.failed(
-                    "The certificate authority " + caCertificate() + " " + expiration + ". To replace it, run `"
+                    "The certificate authority " + caCertificate() + " " + expiredPhrase + ". To replace it, run `"
                             + context.program() + " regenerate-certs --client-certs` with the names of all machines.");
         });
     }
 
     /** Returns a phrase that says when the certificate expired, or empty if it has not expired or does not exist. */
-    private Optional<String> expiration(Path certificate) {
+    private Optional<String> describeIfExpired(Path certificate) {
         if (!Files.exists(certificate)) {
             return Optional.empty();
         }
         try {
-            return new StoreAuthority(readFile(certificate), "")
-                    .renewalReason(context.commandContext().pace().now())
+            return new StandaloneAuthority(readFile(certificate), "")
+                    .renewalReason(context.commandContext().clock().now())
                     .filter(problem -> problem.startsWith("expired"));
         } catch (IOException e) {
             throw MachineError.failed("cannot read " + certificate + ": " + e.getMessage());
@@ -121,8 +118,8 @@ public record StoreCertificates(MachineContext context) {
 
     private void createCa() {
         context.out().println("Creating CA: " + caCertificate());
-        StoreAuthority ca = StoreAuthority.create(
-                user(), VALIDITY, context.commandContext().pace().now());
+        StandaloneAuthority ca = StandaloneAuthority.create(
+                user(), VALIDITY, context.commandContext().clock().now());
         context.store().write(caKey(), ca.key());
         context.store().write(caCertificate(), ca.certificate());
     }
@@ -130,8 +127,8 @@ public record StoreCertificates(MachineContext context) {
     private void createClientCertificate() {
         context.out().println("Creating client certificate: " + clientCertificate());
         try {
-            StoreAuthority.CertificateAndKey client = loadCa().issueClient(
-                            user(), VALIDITY, context.commandContext().pace().now());
+            StandaloneAuthority.CertificateAndKey client = loadCa().issueClient(
+                            user(), VALIDITY, context.commandContext().clock().now());
             context.store().write(clientKey(), client.key());
             context.store().write(clientCertificate(), client.certificate());
         } catch (IOException e) {
@@ -140,8 +137,8 @@ public record StoreCertificates(MachineContext context) {
         }
     }
 
-    private StoreAuthority loadCa() {
-        return new StoreAuthority(readFile(caCertificate()), readFile(caKey()));
+    private StandaloneAuthority loadCa() {
+        return new StandaloneAuthority(readFile(caCertificate()), readFile(caKey()));
     }
 
     private String user() {
@@ -149,19 +146,19 @@ public record StoreCertificates(MachineContext context) {
     }
 
     Path caCertificate() {
-        return context.certificate("tls-ca-cert", "ca.pem");
+        return context.tlsFile("tls-ca-cert", "ca.pem");
     }
 
     Path caKey() {
-        return context.certificate("tls-ca-key", "ca-key.pem");
+        return context.tlsFile("tls-ca-key", "ca-key.pem");
     }
 
     private Path clientCertificate() {
-        return context.certificate("tls-client-cert", "cert.pem");
+        return context.tlsFile("tls-client-cert", "cert.pem");
     }
 
     private Path clientKey() {
-        return context.certificate("tls-client-key", "key.pem");
+        return context.tlsFile("tls-client-key", "key.pem");
     }
 
     /**

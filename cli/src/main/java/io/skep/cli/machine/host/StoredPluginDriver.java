@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import static io.skep.cli.machine.host.DriverMapping.BLOCK;
+import static io.skep.cli.machine.host.DriverMapping.DRIVER_BLOCK;
 
 import io.skep.cli.machine.store.GoJson;
 import io.skep.cli.machine.store.MachineConfig;
@@ -10,7 +10,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.machine.Plugin;
-import io.skep.drivers.machine.Plugin.Login;
+import io.skep.drivers.machine.Plugin.SshAccess;
 import io.skep.drivers.machine.Plugins;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.Endpoint;
@@ -43,10 +43,10 @@ import java.util.TreeMap;
 record StoredPluginDriver(
         MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configuredPlugin)
         implements Driver, PowerControl, Restartable, StatusReporter {
-    private static final String PENDING = "Making";
-    private static final String OPTIONS = "Options";
-    private static final String PROCESS = "Process";
-    private static final String CREATE_FAILED = "Error creating machine: ";
+    private static final String PENDING_BLOCK = "Making";
+    private static final String OPTIONS_FIELD = "Options";
+    private static final String PROCESS_FIELD = "Process";
+    private static final String CREATE_ERROR_PREFIX = "Error creating machine: ";
     private static final Duration POWER_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -74,18 +74,18 @@ record StoredPluginDriver(
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (neverStarted()) {
+        if (isCreationNotStarted()) {
             return Optional.empty();
         }
-        try (Plugin plugin = load()) {
+        try (Plugin plugin = launchWithStoredState()) {
             return Optional.of(describeHost(plugin));
         }
     }
 
     private Found describeHost(Plugin plugin) throws RemoteException {
         Optional<Endpoint> endpoint = Optional.empty();
-        if (plugin.power() == Plugin.Power.RUNNING) {
-            Login login = plugin.login();
+        if (plugin.state() == Plugin.PluginMachineState.RUNNING) {
+            SshAccess login = plugin.sshAccess();
             Optional<Path> key =
                     Optional.of(login.key()).filter(path -> !path.isEmpty()).map(Path::of);
             HostTrust trust = new HostTrust.KnownHosts(new MachineHostKey(context, machine).file());
@@ -105,13 +105,13 @@ record StoredPluginDriver(
             return find(site, tag).orElseThrow();
         }
         if (configuredPlugin.isPresent()) {
-            return DriverClient.orFail(CREATE_FAILED, () -> createWith(configuredPlugin.get()));
+            return DriverClient.callOrFail(CREATE_ERROR_PREFIX, () -> createWith(configuredPlugin.get()));
         }
         destroy(site, tag);
         new MachineHostKey(context, machine).delete();
-        return DriverClient.orFail(CREATE_FAILED, () -> {
+        return DriverClient.callOrFail(CREATE_ERROR_PREFIX, () -> {
             try (Plugin plugin = launch(context.out())) {
-                configure(plugin, (Entries) JsonDecoder.decode(machine.text(PENDING, OPTIONS)));
+                configure(plugin, (Entries) JsonDecoder.decode(machine.text(PENDING_BLOCK, OPTIONS_FIELD)));
                 plugin.preCreateCheck();
                 return createWith(plugin);
             }
@@ -120,38 +120,39 @@ record StoredPluginDriver(
 
     /** Sends a plugin the options of the host to create, and marks the machine as pending. */
     void configure(Plugin plugin, Entries options) throws RemoteException {
-        plugin.load(GoJson.compact(Map.of(
+        plugin.loadConfig(GoJson.compact(Map.of(
                 "MachineName",
                 machine.name(),
                 "StorePath",
                 context.store().root().toString())));
         plugin.configure(options);
-        machine.replace(PENDING, new TreeMap<>(Map.of(OPTIONS, JsonEncoder.encode(options), PROCESS, "")));
+        machine.replaceBlock(
+                PENDING_BLOCK, new TreeMap<>(Map.of(OPTIONS_FIELD, JsonEncoder.encode(options), PROCESS_FIELD, "")));
     }
 
     private Found createWith(Plugin plugin) throws RemoteException, InterruptedException {
-        machine.put(JsonEncoder.encode(plugin.process()), PENDING, PROCESS);
-        save(plugin.config());
-        plugin.createOrRemove(this::save, this::markRemoved);
-        machine.replace(PENDING, null);
-        save(plugin.config());
+        machine.put(JsonEncoder.encode(plugin.processIdentity()), PENDING_BLOCK, PROCESS_FIELD);
+        savePluginState(plugin.config());
+        plugin.createOrRemove(this::savePluginState, this::markRemoved);
+        machine.replaceBlock(PENDING_BLOCK, null);
+        savePluginState(plugin.config());
         context.out().println("Waiting for machine to be running, this may take a few minutes...");
-        await(plugin, Plugin.Power.RUNNING);
+        awaitPowerState(plugin, Plugin.PluginMachineState.RUNNING);
         return describeHost(plugin);
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (neverStarted()) {
+        if (isCreationNotStarted()) {
             return;
         }
         if (isPending()) {
             // An interrupted run may have left its plugin process running. That process may hold the only record of the
             // cloud resources that were created.
-            plugins.terminateOrphan((Entries) JsonDecoder.decode(machine.text(PENDING, PROCESS)))
-                    .ifPresentOrElse(this::save, this::warnOfOrphan);
+            plugins.terminateOrphan((Entries) JsonDecoder.decode(machine.text(PENDING_BLOCK, PROCESS_FIELD)))
+                    .ifPresentOrElse(this::savePluginState, this::warnOfOrphan);
         }
-        try (Plugin plugin = load()) {
+        try (Plugin plugin = launchWithStoredState()) {
             plugin.remove();
         }
         if (isPending()) {
@@ -173,50 +174,52 @@ record StoredPluginDriver(
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        try (Plugin plugin = load()) {
+        try (Plugin plugin = launchWithStoredState()) {
             switch (desired) {
                 case ON -> plugin.start();
                 case OFF -> plugin.stop();
                 case KILLED -> plugin.kill();
                 case SAVED -> throw new IllegalArgumentException("a plugin cannot suspend a host");
             }
-            await(plugin, desired == Power.ON ? Plugin.Power.RUNNING : Plugin.Power.STOPPED);
+            awaitPowerState(
+                    plugin,
+                    desired == Power.ON ? Plugin.PluginMachineState.RUNNING : Plugin.PluginMachineState.STOPPED);
         }
     }
 
     @Override
     public void restart(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        try (Plugin plugin = load()) {
-            if (plugin.power() == Plugin.Power.STOPPED) {
+        try (Plugin plugin = launchWithStoredState()) {
+            if (plugin.state() == Plugin.PluginMachineState.STOPPED) {
                 plugin.start();
             } else {
                 plugin.restart();
             }
-            await(plugin, Plugin.Power.RUNNING);
+            awaitPowerState(plugin, Plugin.PluginMachineState.RUNNING);
         }
     }
 
     @Override
     public MachineState state(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        try (Plugin plugin = load()) {
-            return MachineState.of(plugin.power());
+        try (Plugin plugin = launchWithStoredState()) {
+            return MachineState.of(plugin.state());
         }
     }
 
     @Override
     public String address(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        try (Plugin plugin = load()) {
+        try (Plugin plugin = launchWithStoredState()) {
             return plugin.address();
         }
     }
 
     @Override
     public String engineUrl(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        try (Plugin plugin = load()) {
+        try (Plugin plugin = launchWithStoredState()) {
             // Check the state first, because each plugin words this error differently.
-            String url = plugin.power() == Plugin.Power.RUNNING ? plugin.url() : "";
+            String url = plugin.state() == Plugin.PluginMachineState.RUNNING ? plugin.url() : "";
             if (url.isEmpty()) {
-                throw new RemoteException(DriverClient.NOT_RUNNING, false);
+                throw new RemoteException(DriverClient.NOT_RUNNING_MESSAGE, false);
             }
             return url;
         }
@@ -224,8 +227,8 @@ record StoredPluginDriver(
 
     @Override
     public MachineAccess access(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        try (Plugin plugin = load()) {
-            Login login = plugin.login();
+        try (Plugin plugin = launchWithStoredState()) {
+            SshAccess login = plugin.sshAccess();
             int port = URI.create(plugin.url()).getPort();
             return new MachineAccess(
                     login.address(),
@@ -242,10 +245,10 @@ record StoredPluginDriver(
     }
 
     /** Starts a plugin process with the stored state. It logs to stderr, because scripts parse stdout. */
-    private Plugin load() throws RemoteException, InterruptedException {
+    private Plugin launchWithStoredState() throws RemoteException, InterruptedException {
         Plugin plugin = launch(context.err());
         try {
-            plugin.load(GoJson.compact(machine.value(BLOCK)));
+            plugin.loadConfig(GoJson.compact(machine.value(DRIVER_BLOCK)));
             return plugin;
         } catch (RemoteException | RuntimeException e) {
             plugin.close();
@@ -254,32 +257,33 @@ record StoredPluginDriver(
     }
 
     /** Waits for a power state, then saves the plugin's state. */
-    private void await(Plugin plugin, Plugin.Power desired) throws RemoteException, InterruptedException {
-        if (!RetryPolicy.ofTimeout(POWER_TIMEOUT, POLL_INTERVAL).await(() -> plugin.power() == desired)) {
+    private void awaitPowerState(Plugin plugin, Plugin.PluginMachineState desired)
+            throws RemoteException, InterruptedException {
+        if (!RetryPolicy.ofTimeout(POWER_TIMEOUT, POLL_INTERVAL).await(() -> plugin.state() == desired)) {
             throw new RemoteException(
                     "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after "
                             + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: "
-                            + MachineState.of(plugin.power()),
+                            + MachineState.of(plugin.state()),
                     false);
         }
-        save(plugin.config());
+        savePluginState(plugin.config());
     }
 
     private boolean isPending() {
-        return machine.value(PENDING) != null;
+        return machine.value(PENDING_BLOCK) != null;
     }
 
-    private boolean neverStarted() {
-        return isPending() && machine.text(PENDING, PROCESS).isEmpty();
+    private boolean isCreationNotStarted() {
+        return isPending() && machine.text(PENDING_BLOCK, PROCESS_FIELD).isEmpty();
     }
 
     private void markRemoved() {
-        machine.put("", PENDING, PROCESS);
+        machine.put("", PENDING_BLOCK, PROCESS_FIELD);
         context.store().save(machine);
     }
 
-    private void save(String pluginState) {
-        machine.replace(BLOCK, GoJson.parseObject(pluginState));
+    private void savePluginState(String pluginState) {
+        machine.replaceBlock(DRIVER_BLOCK, GoJson.parseObject(pluginState));
         context.store().save(machine);
     }
 }

@@ -31,18 +31,18 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A minimal client for an engine that listens on a TCP port and requires a TLS client certificate.
  *
- * @param host the host and port, as in a URL
+ * @param authority the host and port, as in a URL
  * @param caCertificate the file of CA certificates to trust
  * @param certificate the client certificate file
  * @param key the client's private key file
  */
-public record TlsEngineClient(String host, Path caCertificate, Path certificate, Path key) {
+public record TlsEngineClient(String authority, Path caCertificate, Path certificate, Path key) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String PKCS1_LABEL = "RSA PRIVATE KEY";
 
     /** Performs a TLS handshake, which verifies that each side accepts the other's certificate. */
     public void handshake() throws IOException, GeneralSecurityException {
-        URI address = URI.create("tcp://" + host);
+        URI address = URI.create("tcp://" + authority);
         try (SSLSocket socket = (SSLSocket) sslContext().getSocketFactory().createSocket()) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -61,7 +61,7 @@ public record TlsEngineClient(String host, Path caCertificate, Path certificate,
                 .version(HttpClient.Version.HTTP_1_1)
                 .build()) {
             HttpResponse<String> response = client.send(
-                    HttpRequest.newBuilder(URI.create("https://" + host + "/version"))
+                    HttpRequest.newBuilder(URI.create("https://" + authority + "/version"))
                             .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
@@ -70,11 +70,12 @@ public record TlsEngineClient(String host, Path caCertificate, Path certificate,
                     .path("Version")
                     .asString("");
             if (version.isEmpty()) {
-                throw new IOException(host + " returned HTTP status " + response.statusCode() + " without a version");
+                throw new IOException(
+                        authority + " returned HTTP status " + response.statusCode() + " without a version");
             }
             return version;
         } catch (JacksonException e) {
-            throw new IOException("the server at " + host + " is not a Docker Engine", e);
+            throw new IOException("the server at " + authority + " is not a Docker Engine", e);
         }
     }
 
@@ -124,7 +125,7 @@ public record TlsEngineClient(String host, Path caCertificate, Path certificate,
         PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(der);
         try {
             return KeyFactory.getInstance("EC").generatePrivate(spec);
-        } catch (GeneralSecurityException notEc) {
+        } catch (GeneralSecurityException e) {
             return KeyFactory.getInstance("RSA").generatePrivate(spec);
         }
     }

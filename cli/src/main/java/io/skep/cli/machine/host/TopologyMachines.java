@@ -2,9 +2,9 @@ package io.skep.cli.machine.host;
 
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
-import io.skep.cli.context.Checkout;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.core.model.ResourceState;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TopologyMachines implements MachineReader {
     private static final String DRIVER_PREFIX = "skep:";
-    private static final String BLOCK = "Driver";
+    private static final String DRIVER_BLOCK = "Driver";
 
     private final SkepCommand skep;
 
@@ -53,13 +53,13 @@ public final class TopologyMachines implements MachineReader {
     /** Returns the error for a command that would modify a host of a topology. */
     public static MachineError readOnlyError(MachineConfig machine) {
         return MachineError.failed("\"" + machine.name() + "\" is managed by a topology as "
-                + machine.text(BLOCK, "Address") + ". To change it, edit the topology and run `skep apply`."
+                + machine.text(DRIVER_BLOCK, "Address") + ". To change it, edit the topology and run `skep apply`."
                 + " To power it off or on, run `skep stop`, `skep start` or `skep restart`.");
     }
 
     /** Returns all hosts in the state, sorted by name, or an empty list if there is no state. */
     public List<MachineConfig> machines() {
-        return Checkout.loadState(skep, List.of()).stream()
+        return StateLocalizer.loadState(skep, List.of()).stream()
                 .flatMap(state -> SshConfig.sshHosts(state).entrySet().stream())
                 .map(entry -> toConfig(entry.getKey(), entry.getValue()))
                 .toList();
@@ -92,9 +92,9 @@ public final class TopologyMachines implements MachineReader {
     public MachineAccess access(MachineConfig machine) {
         return new MachineAccess(
                 address(machine),
-                machine.number(BLOCK, "SSHPort"),
-                machine.text(BLOCK, "SSHUser"),
-                machine.text(BLOCK, "SSHKeyPath"),
+                machine.number(DRIVER_BLOCK, "SSHPort"),
+                machine.text(DRIVER_BLOCK, "SSHUser"),
+                machine.text(DRIVER_BLOCK, "SSHKeyPath"),
                 MachineAccess.DEFAULT_ENGINE_PORT);
     }
 
@@ -102,7 +102,7 @@ public final class TopologyMachines implements MachineReader {
     @Override
     public Optional<Path> sshConfig(MachineConfig machine) {
         SshConfig config = new SshConfig(skep);
-        Checkout.loadState(skep, List.of()).ifPresent(config::write);
+        StateLocalizer.loadState(skep, List.of()).ifPresent(config::write);
         return Optional.of(config.file());
     }
 
@@ -114,7 +114,8 @@ public final class TopologyMachines implements MachineReader {
     /** Probes the SSH port. A host behind a jump host cannot be probed directly and is assumed to be running. */
     @Override
     public MachineState state(MachineConfig machine) {
-        return machine.bool(BLOCK, "Jump") || TcpPortCheck.isOpen(address(machine), machine.number(BLOCK, "SSHPort"))
+        return machine.bool(DRIVER_BLOCK, "Jump")
+                        || TcpPortCheck.isOpen(address(machine), machine.number(DRIVER_BLOCK, "SSHPort"))
                 ? MachineState.RUNNING
                 : MachineState.STOPPED;
     }
@@ -134,6 +135,6 @@ public final class TopologyMachines implements MachineReader {
 
     @Override
     public String address(MachineConfig machine) {
-        return machine.text(BLOCK, "IPAddress");
+        return machine.text(DRIVER_BLOCK, "IPAddress");
     }
 }

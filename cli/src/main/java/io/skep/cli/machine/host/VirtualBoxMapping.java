@@ -80,16 +80,16 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
             throw MachineError.failed(
                     "--virtualbox-share-folder must have the format dir:name, such as /home/me/src:src");
         }
-        machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, BLOCK, "CPU");
-        machine.put(arguments.number("virtualbox-memory"), BLOCK, "Memory");
-        machine.put(arguments.number("virtualbox-disk-size"), BLOCK, "DiskSize");
-        machine.put(image.contains("://") ? image : absolute(image), BLOCK, "Image");
-        machine.put(absolute(share), BLOCK, "ShareFolder");
+        machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, DRIVER_BLOCK, "CPU");
+        machine.put(arguments.number("virtualbox-memory"), DRIVER_BLOCK, "Memory");
+        machine.put(arguments.number("virtualbox-disk-size"), DRIVER_BLOCK, "DiskSize");
+        machine.put(image.contains("://") ? image : toAbsolutePath(image), DRIVER_BLOCK, "Image");
+        machine.put(toAbsolutePath(share), DRIVER_BLOCK, "ShareFolder");
         machine.assignLineage();
     }
 
     /** Makes the path absolute, because later commands may run in another working directory. */
-    private static String absolute(String path) {
+    private static String toAbsolutePath(String path) {
         return path.isEmpty() ? "" : Path.of(path).toAbsolutePath().toString();
     }
 
@@ -103,9 +103,9 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
      * itself.
      */
     @Override
-    public void refresh(MachineConfig machine, Entries actual) {
-        Values.longOf(actual, "cpus").ifPresent(cpus -> machine.put(cpus, BLOCK, "CPU"));
-        Values.longOf(actual, "memory").ifPresent(bytes -> machine.put(bytes >> 20, BLOCK, "Memory"));
+    public void refresh(MachineConfig machine, Entries observedSettings) {
+        Values.longOf(observedSettings, "cpus").ifPresent(cpus -> machine.put(cpus, DRIVER_BLOCK, "CPU"));
+        Values.longOf(observedSettings, "memory").ifPresent(bytes -> machine.put(bytes >> 20, DRIVER_BLOCK, "Memory"));
     }
 
     /**
@@ -129,16 +129,16 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                 "host_only",
                 Values.bool(true),
                 "cpus",
-                Values.number(machine.number(BLOCK, "CPU")),
+                Values.number(machine.number(DRIVER_BLOCK, "CPU")),
                 "memory",
-                Values.number((long) machine.number(BLOCK, "Memory") << 20),
+                Values.number((long) machine.number(DRIVER_BLOCK, "Memory") << 20),
                 "disk",
-                Values.number((long) machine.number(BLOCK, "DiskSize") << 20)));
-        String image = machine.text(BLOCK, "Image");
+                Values.number((long) machine.number(DRIVER_BLOCK, "DiskSize") << 20)));
+        String image = machine.text(DRIVER_BLOCK, "Image");
         if (!image.isEmpty()) {
             settings = settings.with("image", Values.text(image));
         }
-        String share = machine.text(BLOCK, "ShareFolder");
+        String share = machine.text(DRIVER_BLOCK, "ShareFolder");
         if (share.isEmpty()) {
             return settings;
         }

@@ -22,7 +22,7 @@ public final class MachineHelp {
     }
 
     /** Prints the top-level help: the global flags and the list of commands. */
-    public void printOverview(List<MachineFlag> globals, List<MachineCommand> commands) {
+    public void printOverview(List<MachineFlag> globalFlags, List<MachineCommand> commands) {
         out.println("Usage: " + program + " [OPTIONS] COMMAND [arg...]");
         out.println();
         out.println("Create and manage machines running Docker.");
@@ -32,7 +32,7 @@ public final class MachineHelp {
         out.println("Options:");
         printRows(
                 "  ",
-                globals.stream()
+                globalFlags.stream()
                         .map(flag -> List.of(flag.synopsis(), flag.description()))
                         .toList());
         out.println();
@@ -48,7 +48,7 @@ public final class MachineHelp {
     }
 
     /** Prints the help for one command. */
-    public void print(MachineCommand command, List<MachineFlag> flags) {
+    public void printCommandHelp(MachineCommand command, List<MachineFlag> flags) {
         out.println("Usage: " + program + " " + command.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
         out.println();
         out.println(command.usage());

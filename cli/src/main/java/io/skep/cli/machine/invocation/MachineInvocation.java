@@ -97,6 +97,6 @@ public record MachineInvocation(
 
     /** Prints the command's help. */
     public void printHelp() {
-        new MachineHelp(out(), program).print(command, command.flags());
+        new MachineHelp(out(), program).printCommandHelp(command, command.flags());
     }
 }

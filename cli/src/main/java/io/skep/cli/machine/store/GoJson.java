@@ -79,7 +79,7 @@ public final class GoJson {
             writeValue(entry.getValue(), depth + 1);
             out.append(entries.hasNext() ? "," : "");
         }
-        beforeClose(fields.isEmpty(), depth).append('}');
+        newLineUnlessEmpty(fields.isEmpty(), depth).append('}');
     }
 
     private void writeArray(List<?> list, int depth) {
@@ -89,10 +89,10 @@ public final class GoJson {
             writeValue(list.get(i), depth + 1);
             out.append(i < list.size() - 1 ? "," : "");
         }
-        beforeClose(list.isEmpty(), depth).append(']');
+        newLineUnlessEmpty(list.isEmpty(), depth).append(']');
     }
 
-    private StringBuilder beforeClose(boolean empty, int depth) {
+    private StringBuilder newLineUnlessEmpty(boolean empty, int depth) {
         if (!empty) {
             newLine(depth);
         }
@@ -116,8 +116,8 @@ public final class GoJson {
                 case '\r' -> out.append("\\r");
                 case '\t' -> out.append("\\t");
                 default -> {
-                    boolean escaped = c < ' ' || c == '<' || c == '>' || c == '&' || c == '\u2028' || c == '\u2029';
-                    out.append(escaped ? String.format("\\u%04x", (int) c) : String.valueOf(c));
+                    boolean needsEscape = c < ' ' || c == '<' || c == '>' || c == '&' || c == '\u2028' || c == '\u2029';
+                    out.append(needsEscape ? String.format("\\u%04x", (int) c) : String.valueOf(c));
                 }
             }
         }

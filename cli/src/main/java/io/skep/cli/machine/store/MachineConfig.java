@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * that skep does not know are written back unchanged.
  *
  * @param name the machine's name, which is the name of its directory
- * @param document the parsed JSON; modify it only through {@link #put} and {@link #replace}
+ * @param document the parsed JSON; modify it only through {@link #put} and {@link #replaceBlock}
  */
 public record MachineConfig(String name, Map<String, @Nullable Object> document) {
     private static final String LINEAGE = "SkepLineage";
@@ -81,7 +81,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
     public List<String> list(String... path) {
         List<String> strings = new ArrayList<>();
         if (value(path) instanceof List<?> list) {
-            list.forEach(each -> strings.add(String.valueOf(each)));
+            list.forEach(element -> strings.add(String.valueOf(element)));
         }
         return strings;
     }
@@ -99,7 +99,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
     }
 
     /** Replaces a top-level block. A null value removes the block. */
-    public void replace(String block, @Nullable Object value) {
+    public void replaceBlock(String block, @Nullable Object value) {
         if (value == null) {
             document.remove(block);
         } else {
@@ -111,7 +111,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
     public void put(@Nullable Object value, String block, String name) {
         if (document.get(block) instanceof Map<?, ?> fields) {
             Map<String, @Nullable Object> updated = new LinkedHashMap<>();
-            fields.forEach((key, each) -> updated.put(String.valueOf(key), each));
+            fields.forEach((key, fieldValue) -> updated.put(String.valueOf(key), fieldValue));
             updated.put(name, value);
             document.put(block, updated);
         }

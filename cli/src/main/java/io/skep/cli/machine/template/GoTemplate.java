@@ -56,13 +56,13 @@ public final class GoTemplate {
             switch (node) {
                 case GoTemplateNode.Text(var literal) -> out.append(literal);
                 case GoTemplateNode.Output(var pipeline) -> {
-                    Object value = evaluate(pipeline, dot, variables);
+                    Object value = evaluatePipeline(pipeline, dot, variables);
                     if (pipeline.variables().isEmpty()) {
                         out.append(GoValueFormat.format(value));
                     }
                 }
                 case GoTemplateNode.Branch branch -> {
-                    Object value = evaluate(branch.pipeline(), dot, variables);
+                    Object value = evaluatePipeline(branch.pipeline(), dot, variables);
                     boolean condition = GoTemplateFunctions.isTruthy(value);
                     renderNodes(
                             condition ? branch.then() : branch.otherwise(),
@@ -80,18 +80,18 @@ public final class GoTemplate {
             @Nullable Object dot,
             Map<String, @Nullable Object> variables,
             StringBuilder out) {
-        Map<Object, @Nullable Object> elements = elements(evaluate(loop.pipeline(), dot, variables));
+        Map<Object, @Nullable Object> elements = elements(evaluatePipeline(loop.pipeline(), dot, variables));
         if (elements.isEmpty()) {
             renderNodes(loop.otherwise(), dot, variables, out);
         }
-        List<String> names = loop.pipeline().variables();
+        List<String> variableNames = loop.pipeline().variables();
         elements.forEach((index, element) -> {
             Map<String, @Nullable Object> scope = new HashMap<>(variables);
-            if (!names.isEmpty()) {
-                scope.put(names.getLast(), element);
+            if (!variableNames.isEmpty()) {
+                scope.put(variableNames.getLast(), element);
             }
-            if (names.size() > 1) {
-                scope.put(names.getFirst(), index);
+            if (variableNames.size() > 1) {
+                scope.put(variableNames.getFirst(), index);
             }
             renderNodes(loop.body(), element, scope, out);
         });
@@ -113,7 +113,7 @@ public final class GoTemplate {
         return elements;
     }
 
-    private @Nullable Object evaluate(
+    private @Nullable Object evaluatePipeline(
             Pipeline pipeline, @Nullable Object dot, Map<String, @Nullable Object> variables) {
         Optional<Object> piped = Optional.empty();
         boolean first = true;
@@ -128,14 +128,17 @@ public final class GoTemplate {
         return value;
     }
 
-    private @Nullable Object evaluateCommand(Command command,
+    private @Nullable Object evaluateCommand(
+            Command command,
             List<Optional<Object>> piped,
             @Nullable Object dot,
             Map<String, @Nullable Object> variables) {
         Operand first = command.operands().getFirst();
         if (first instanceof Operand.Function(String name)) {
             List<@Nullable Object> arguments = new ArrayList<>();
-            command.operands().stream().skip(1).forEach(operand -> arguments.add(evaluateOperand(operand, dot, variables)));
+            command.operands().stream()
+                    .skip(1)
+                    .forEach(operand -> arguments.add(evaluateOperand(operand, dot, variables)));
             piped.forEach(pipedValue -> arguments.add(pipedValue.orElse(null)));
             return GoTemplateFunctions.call(name, arguments);
         }
@@ -145,7 +148,8 @@ public final class GoTemplate {
         return evaluateOperand(first, dot, variables);
     }
 
-    private @Nullable Object evaluateOperand(Operand operand, @Nullable Object dot, Map<String, @Nullable Object> variables) {
+    private @Nullable Object evaluateOperand(
+            Operand operand, @Nullable Object dot, Map<String, @Nullable Object> variables) {
         return switch (operand) {
             case Operand.Literal(var value) -> value.orElse(null);
             case Operand.Field(var names) -> resolveFields(dot, names);
@@ -156,7 +160,8 @@ public final class GoTemplate {
                 yield resolveFields(variables.get(name), names);
             }
             case Operand.Function(var name) -> GoTemplateFunctions.call(name, List.of());
-            case Operand.Nested(var pipeline, var names) -> resolveFields(evaluate(pipeline, dot, variables), names);
+            case Operand.Nested(var pipeline, var names) ->
+                resolveFields(evaluatePipeline(pipeline, dot, variables), names);
         };
     }
 

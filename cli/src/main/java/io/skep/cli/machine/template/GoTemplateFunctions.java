@@ -39,7 +39,7 @@ final class GoTemplateFunctions {
             "lower",
             "upper",
             "title");
-    private static final Pattern VERB = Pattern.compile("%(-?\\d*)([%vsdqtf])");
+    private static final Pattern FORMAT_VERB = Pattern.compile("%(-?\\d*)([%vsdqtf])");
 
     private GoTemplateFunctions() {}
 
@@ -67,7 +67,7 @@ final class GoTemplateFunctions {
             case "not" -> !isTruthy(argument(name, args, 1, 0));
             case "eq" -> {
                 Object first = argument(name, args, 2, 0);
-                yield args.stream().skip(1).anyMatch(each -> equal(first, each));
+                yield args.stream().skip(1).anyMatch(candidate -> equal(first, candidate));
             }
             case "ne" -> !equal(argument(name, args, 2, 0), args.get(1));
             case "lt" -> compare(name, args) < 0;
@@ -112,9 +112,9 @@ final class GoTemplateFunctions {
 
     /** Returns the first argument whose truth value equals {@code target}, or else the last argument. */
     private static @Nullable Object shortCircuit(List<@Nullable Object> args, boolean target) {
-        for (Object each : args) {
-            if (isTruthy(each) == target) {
-                return each;
+        for (Object arg : args) {
+            if (isTruthy(arg) == target) {
+                return arg;
             }
         }
         return args.isEmpty() ? null : args.getLast();
@@ -178,7 +178,8 @@ final class GoTemplateFunctions {
         List<@Nullable Object> remaining = new ArrayList<>(args);
         String format = GoValueFormat.format(remaining.isEmpty() ? "" : remaining.removeFirst());
         Collections.reverse(remaining);
-        return VERB.matcher(format)
+        return FORMAT_VERB
+                .matcher(format)
                 .replaceAll(verb -> Matcher.quoteReplacement(formatVerb(verb.group(1), verb.group(2), remaining)));
     }
 

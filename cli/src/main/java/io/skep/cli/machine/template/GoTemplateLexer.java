@@ -1,6 +1,6 @@
 package io.skep.cli.machine.template;
 
-import io.skep.cli.machine.template.GoTemplateToken.Kind;
+import io.skep.cli.machine.template.GoTemplateToken.TokenType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,10 +22,10 @@ final class GoTemplateLexer {
     }
 
     static List<GoTemplateToken> tokenize(String text) {
-        return new GoTemplateLexer(text).run();
+        return new GoTemplateLexer(text).readTokens();
     }
 
-    private List<GoTemplateToken> run() {
+    private List<GoTemplateToken> readTokens() {
         while (position < text.length()) {
             int open = text.indexOf(OPEN, position);
             String literal = text.substring(position, open < 0 ? text.length() : open);
@@ -40,13 +40,13 @@ final class GoTemplateLexer {
                 position += 1;
             }
             if (!literal.isEmpty()) {
-                tokens.add(new GoTemplateToken(Kind.TEXT, literal));
+                tokens.add(new GoTemplateToken(TokenType.TEXT, literal));
             }
             if (open >= 0) {
                 readAction();
             }
         }
-        tokens.add(new GoTemplateToken(Kind.END, ""));
+        tokens.add(new GoTemplateToken(TokenType.END, ""));
         return tokens;
     }
 
@@ -68,7 +68,7 @@ final class GoTemplateLexer {
             }
             tokens.add(readToken());
         }
-        tokens.add(new GoTemplateToken(Kind.CLOSE, CLOSE));
+        tokens.add(new GoTemplateToken(TokenType.CLOSE, CLOSE));
     }
 
     /** Consumes the closing delimiter if it is at the current position, and returns whether it was. */
@@ -89,46 +89,46 @@ final class GoTemplateLexer {
         int start = position;
         char first = text.charAt(position++);
         if (Character.isWhitespace(first)) {
-            return new GoTemplateToken(Kind.SPACE, " ");
+            return new GoTemplateToken(TokenType.SPACE, " ");
         }
         if (first == '"' || first == '`') {
             return readString(first);
         }
         if (PUNCTUATION.indexOf(first) >= 0 || first == '=') {
-            return new GoTemplateToken(Kind.PUNCTUATION, String.valueOf(first));
+            return new GoTemplateToken(TokenType.PUNCTUATION, String.valueOf(first));
         }
         if (first == ':' && position < text.length() && text.charAt(position) == '=') {
             position++;
-            return new GoTemplateToken(Kind.PUNCTUATION, ":=");
+            return new GoTemplateToken(TokenType.PUNCTUATION, ":=");
         }
-        boolean number = Character.isDigit(first)
+        boolean isNumber = Character.isDigit(first)
                 || ((first == '-' || first == '+')
                         && position < text.length()
                         && Character.isDigit(text.charAt(position)));
-        while (position < text.length() && isTokenPart(text.charAt(position), number)) {
+        while (position < text.length() && isTokenPart(text.charAt(position), isNumber)) {
             position++;
         }
-        String word = text.substring(start, position);
-        if (number) {
-            return new GoTemplateToken(Kind.NUMBER, word);
+        String lexeme = text.substring(start, position);
+        if (isNumber) {
+            return new GoTemplateToken(TokenType.NUMBER, lexeme);
         }
         return switch (first) {
             case '.' ->
-                word.length() == 1
-                        ? new GoTemplateToken(Kind.DOT, word)
-                        : new GoTemplateToken(Kind.FIELD, word.substring(1));
-            case '$' -> new GoTemplateToken(Kind.VARIABLE, word);
+                lexeme.length() == 1
+                        ? new GoTemplateToken(TokenType.DOT, lexeme)
+                        : new GoTemplateToken(TokenType.FIELD, lexeme.substring(1));
+            case '$' -> new GoTemplateToken(TokenType.VARIABLE, lexeme);
             default -> {
                 if (!Character.isLetter(first) && first != '_') {
                     throw new GoTemplateException("template: :1: unexpected \"" + first + "\" in command");
                 }
-                yield new GoTemplateToken(Kind.IDENTIFIER, word);
+                yield new GoTemplateToken(TokenType.IDENTIFIER, lexeme);
             }
         };
     }
 
-    private static boolean isTokenPart(char next, boolean number) {
-        return Character.isLetterOrDigit(next) || next == '_' || (number && next == '.');
+    private static boolean isTokenPart(char next, boolean isNumber) {
+        return Character.isLetterOrDigit(next) || next == '_' || (isNumber && next == '.');
     }
 
     private GoTemplateToken readString(char quote) {
@@ -139,7 +139,7 @@ final class GoTemplateLexer {
             }
             char next = text.charAt(position++);
             if (next == quote) {
-                return new GoTemplateToken(Kind.STRING, content.toString());
+                return new GoTemplateToken(TokenType.STRING, content.toString());
             }
             if (next == '\\' && quote == '"' && position < text.length()) {
                 char escaped = text.charAt(position++);

@@ -43,15 +43,15 @@ sealed interface GoTemplateNode {
         /**
          * A chain of fields of the current value, which Go calls dot. An empty chain means the current value itself.
          */
-        record Field(List<String> names) implements Operand {}
+        record Field(List<String> fieldNames) implements Operand {}
 
         /** A variable, followed by an optional chain of fields. */
-        record Variable(String name, List<String> names) implements Operand {}
+        record Variable(String name, List<String> fieldNames) implements Operand {}
 
         /** The name of a function. */
         record Function(String name) implements Operand {}
 
         /** A pipeline in parentheses, followed by an optional chain of fields. */
-        record Nested(Pipeline pipeline, List<String> names) implements Operand {}
+        record Nested(Pipeline pipeline, List<String> fieldNames) implements Operand {}
     }
 }

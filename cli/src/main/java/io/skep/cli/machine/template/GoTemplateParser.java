@@ -3,7 +3,7 @@ package io.skep.cli.machine.template;
 import io.skep.cli.machine.template.GoTemplateNode.Command;
 import io.skep.cli.machine.template.GoTemplateNode.Operand;
 import io.skep.cli.machine.template.GoTemplateNode.Pipeline;
-import io.skep.cli.machine.template.GoTemplateToken.Kind;
+import io.skep.cli.machine.template.GoTemplateToken.TokenType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ final class GoTemplateParser {
 
     List<GoTemplateNode> parse() {
         List<GoTemplateNode> nodes = parseBody();
-        if (peek().kind() != Kind.END) {
+        if (peek().type() != TokenType.END) {
             throw new GoTemplateException("template: :1: unexpected {{" + peek().text() + "}}");
         }
         return nodes;
@@ -34,16 +34,18 @@ final class GoTemplateParser {
         while (true) {
             skipSpaces();
             GoTemplateToken token = peek();
-            if (token.kind() == Kind.END || token.is(Kind.IDENTIFIER, "end") || token.is(Kind.IDENTIFIER, "else")) {
+            if (token.type() == TokenType.END
+                    || token.is(TokenType.IDENTIFIER, "end")
+                    || token.is(TokenType.IDENTIFIER, "else")) {
                 return nodes;
             }
-            if (token.kind() == Kind.TEXT) {
+            if (token.type() == TokenType.TEXT) {
                 position++;
                 nodes.add(new GoTemplateNode.Text(token.text()));
-            } else if (token.is(Kind.IDENTIFIER, "if") || token.is(Kind.IDENTIFIER, "with")) {
+            } else if (token.is(TokenType.IDENTIFIER, "if") || token.is(TokenType.IDENTIFIER, "with")) {
                 position++;
-                nodes.add(parseBranch(token.is(Kind.IDENTIFIER, "with")));
-            } else if (token.is(Kind.IDENTIFIER, "range")) {
+                nodes.add(parseBranch(token.is(TokenType.IDENTIFIER, "with")));
+            } else if (token.is(TokenType.IDENTIFIER, "range")) {
                 position++;
                 Pipeline pipeline = parsePipeline();
                 expectClose();
@@ -66,17 +68,17 @@ final class GoTemplateParser {
     /** Parses the optional {@code else} part and consumes the closing {@code end}. */
     private List<GoTemplateNode> parseElse(boolean setsDot) {
         List<GoTemplateNode> otherwise = List.of();
-        if (peek().is(Kind.IDENTIFIER, "else")) {
+        if (peek().is(TokenType.IDENTIFIER, "else")) {
             position++;
             skipSpaces();
-            if (peek().is(Kind.IDENTIFIER, "if") || peek().is(Kind.IDENTIFIER, "with")) {
+            if (peek().is(TokenType.IDENTIFIER, "if") || peek().is(TokenType.IDENTIFIER, "with")) {
                 position++;
                 return List.of(parseBranch(setsDot));
             }
             expectClose();
             otherwise = parseBody();
         }
-        if (!peek().is(Kind.IDENTIFIER, "end")) {
+        if (!peek().is(TokenType.IDENTIFIER, "end")) {
             throw new GoTemplateException("template: :1: unexpected EOF");
         }
         position++;
@@ -98,7 +100,7 @@ final class GoTemplateParser {
         List<String> names = new ArrayList<>();
         do {
             skipSpaces();
-            if (peek().kind() != Kind.VARIABLE) {
+            if (peek().type() != TokenType.VARIABLE) {
                 position = start;
                 return List.of();
             }
@@ -117,7 +119,9 @@ final class GoTemplateParser {
         while (true) {
             skipSpaces();
             GoTemplateToken token = peek();
-            if (token.kind() == Kind.CLOSE || token.is(Kind.PUNCTUATION, "|") || token.is(Kind.PUNCTUATION, ")")) {
+            if (token.type() == TokenType.CLOSE
+                    || token.is(TokenType.PUNCTUATION, "|")
+                    || token.is(TokenType.PUNCTUATION, ")")) {
                 if (operands.isEmpty()) {
                     throw new GoTemplateException("template: :1: missing value for command");
                 }
@@ -129,7 +133,7 @@ final class GoTemplateParser {
 
     private Operand parseOperand() {
         GoTemplateToken token = next();
-        return switch (token.kind()) {
+        return switch (token.type()) {
             case STRING -> new Operand.Literal(Optional.of(token.text()));
             case NUMBER -> new Operand.Literal(Optional.of(parseNumber(token.text())));
             case DOT -> new Operand.Field(List.of());
@@ -178,7 +182,7 @@ final class GoTemplateParser {
     /** Parses the chain of fields that directly follows an operand. */
     private List<String> parseFields() {
         List<String> names = new ArrayList<>();
-        while (peek().kind() == Kind.FIELD) {
+        while (peek().type() == TokenType.FIELD) {
             names.add(next().text());
         }
         return names;
@@ -187,14 +191,14 @@ final class GoTemplateParser {
     private void expectClose() {
         skipSpaces();
         GoTemplateToken token = next();
-        if (token.kind() != Kind.CLOSE) {
+        if (token.type() != TokenType.CLOSE) {
             throw unexpected(token);
         }
     }
 
     private boolean accept(String punctuation) {
         skipSpaces();
-        boolean matches = peek().is(Kind.PUNCTUATION, punctuation);
+        boolean matches = peek().is(TokenType.PUNCTUATION, punctuation);
         if (matches) {
             position++;
         }
@@ -202,7 +206,7 @@ final class GoTemplateParser {
     }
 
     private void skipSpaces() {
-        while (peek().kind() == Kind.SPACE) {
+        while (peek().type() == TokenType.SPACE) {
             position++;
         }
     }
@@ -213,7 +217,7 @@ final class GoTemplateParser {
 
     private GoTemplateToken next() {
         GoTemplateToken token = peek();
-        if (token.kind() != Kind.END) {
+        if (token.type() != TokenType.END) {
             position++;
         }
         return token;
@@ -221,7 +225,7 @@ final class GoTemplateParser {
 
     private static GoTemplateException unexpected(GoTemplateToken token) {
         return new GoTemplateException(
-                token.kind() == Kind.END
+                token.type() == TokenType.END
                         ? "template: :1: unexpected EOF"
                         : "template: :1: unexpected \"" + token.text() + "\"");
     }

@@ -5,10 +5,10 @@ package io.skep.cli.machine.template;
  *
  * @param text the content of a string without its quotes, or the source text of any other token
  */
-record GoTemplateToken(Kind kind, String text) {
+record GoTemplateToken(TokenType type, String text) {
 
     /** The type of a token. */
-    enum Kind {
+    enum TokenType {
         /** Literal text outside the braces. */
         TEXT,
         /** The closing delimiter of an action. */
@@ -30,7 +30,7 @@ record GoTemplateToken(Kind kind, String text) {
         END
     }
 
-    boolean is(Kind expectedKind, String expectedText) {
-        return kind == expectedKind && text.equals(expectedText);
+    boolean is(TokenType expectedType, String expectedText) {
+        return type == expectedType && text.equals(expectedText);
     }
 }

@@ -25,7 +25,7 @@ final class GoValueFormat {
                 Map<String, @Nullable Object> sorted = new TreeMap<>();
                 map.forEach((name, element) -> sorted.put(String.valueOf(name), element));
                 yield sorted.entrySet().stream()
-                        .map(each -> each.getKey() + ":" + formatNested(each.getValue()))
+                        .map(entry -> entry.getKey() + ":" + formatNested(entry.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
             }
             case List<?> list ->

@@ -38,7 +38,7 @@ public final class DiffRows {
                 new DiffRow.Group(symbol, name, "{", ofValue(symbol, entries), "}" + removalSuffix, forcesReplacement);
             case Value.Text(String text) ->
                 new DiffRow.Group(
-                        symbol, name, "<<-EOT", LineDiff.unchanged(text), "EOT" + removalSuffix, forcesReplacement);
+                        symbol, name, "<<-EOT", SequenceDiff.unchanged(text), "EOT" + removalSuffix, forcesReplacement);
             case Value.Items _, Value.Unique _ ->
                 new DiffRow.Group(symbol, name, "[", elements(symbol, value), "]" + removalSuffix, forcesReplacement);
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
@@ -60,13 +60,14 @@ public final class DiffRows {
         boolean multiLine = !ValueLayout.fitsOneLine(before) || !ValueLayout.fitsOneLine(after);
         if (multiLine && ValueLayout.isList(before) && ValueLayout.isList(after)) {
             List<DiffRow> rows =
-                    LineDiff.of(ValueLayout.elements(before), ValueLayout.elements(after), DiffRows::element);
+                    SequenceDiff.of(ValueLayout.elements(before), ValueLayout.elements(after), DiffRows::element);
             return new DiffRow.Group("~", name, "[", rows, "]", forcesReplacement);
         }
         if (multiLine
                 && before instanceof Value.Text(String oldValue)
                 && after instanceof Value.Text(String newValue)) {
-            return new DiffRow.Group("~", name, "<<-EOT", LineDiff.lines(oldValue, newValue), "EOT", forcesReplacement);
+            return new DiffRow.Group(
+                    "~", name, "<<-EOT", SequenceDiff.lines(oldValue, newValue), "EOT", forcesReplacement);
         }
         return new DiffRow.Leaf(
                 "~", name, ValueLayout.singleLine(before) + " -> " + ValueLayout.singleLine(after), forcesReplacement);
@@ -92,7 +93,7 @@ public final class DiffRows {
 
     private static List<DiffRow> elements(String symbol, Value list) {
         return ValueLayout.elements(list).stream()
-                .map(each -> element(symbol, each))
+                .map(value -> element(symbol, value))
                 .toList();
     }
 

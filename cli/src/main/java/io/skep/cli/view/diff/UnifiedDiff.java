@@ -38,14 +38,14 @@ public final class UnifiedDiff {
                         .toList();
     }
 
-    private boolean differs(int line) {
+    private boolean isChanged(int line) {
         return !before.get(line).equals(after.get(line));
     }
 
     private void writeHunks() {
         int line = 0;
         while (line < before.size()) {
-            if (differs(line)) {
+            if (isChanged(line)) {
                 int last = lastOfHunk(line);
                 writeHunk(Math.max(0, line - CONTEXT_LINES), Math.min(before.size(), last + 1 + CONTEXT_LINES));
                 line = last;
@@ -61,7 +61,7 @@ public final class UnifiedDiff {
     private int lastOfHunk(int first) {
         int last = first;
         for (int line = first + 1; line < before.size() && line <= last + 2 * CONTEXT_LINES + 1; line++) {
-            if (differs(line)) {
+            if (isChanged(line)) {
                 last = line;
             }
         }
@@ -74,20 +74,20 @@ public final class UnifiedDiff {
         int line = start;
         while (line < end) {
             int unchangedEnd = line;
-            while (unchangedEnd < end && !differs(unchangedEnd)) {
-                print(" ", before.get(unchangedEnd++));
+            while (unchangedEnd < end && !isChanged(unchangedEnd)) {
+                writeLine(" ", before.get(unchangedEnd++));
             }
             int changedEnd = unchangedEnd;
-            while (changedEnd < end && differs(changedEnd)) {
+            while (changedEnd < end && isChanged(changedEnd)) {
                 changedEnd++;
             }
-            before.subList(unchangedEnd, changedEnd).forEach(each -> print("-", each));
-            after.subList(unchangedEnd, changedEnd).forEach(each -> print("+", each));
+            before.subList(unchangedEnd, changedEnd).forEach(changedLine -> writeLine("-", changedLine));
+            after.subList(unchangedEnd, changedEnd).forEach(changedLine -> writeLine("+", changedLine));
             line = changedEnd;
         }
     }
 
-    private void print(String symbol, String line) {
+    private void writeLine(String symbol, String line) {
         boolean endsWithNewline = line.endsWith("\n");
         String text = symbol + (endsWithNewline ? line.substring(0, line.length() - 1) : line);
         out.append(

@@ -41,7 +41,7 @@ public final class ActionReason {
     }
 
     /** Returns the {@code reason} for the JSON lines output. */
-    public static String forStream(Change change, Plan plan) {
+    public static String forJsonLines(Change change, Plan plan) {
         return switch (forDocument(change, plan)) {
             case "replace_because_cannot_update" -> "cannot_update";
             case "replace_by_request" -> "requested";
@@ -57,7 +57,7 @@ public final class ActionReason {
         Optional<Address> sibling = Optional.ofNullable(
                         plan.desired().tailMap(address.block()).firstEntry())
                 .map(Map.Entry::getKey)
-                .filter(each -> each.block().equals(address.block()));
+                .filter(candidate -> candidate.block().equals(address.block()));
         if (sibling.isEmpty()) {
             return "delete_because_no_resource_config";
         } else if (keyKind(sibling.get()) != keyKind(address)) {

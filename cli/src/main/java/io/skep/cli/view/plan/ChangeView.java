@@ -5,7 +5,7 @@ import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.cli.view.diff.DiffRows;
-import io.skep.cli.view.diff.DifferenceRows;
+import io.skep.cli.view.diff.DifferenceTree;
 import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.PlanMetadata;
@@ -39,7 +39,7 @@ final class ChangeView {
                 writeOrigin(change);
                 writeBody(
                         change,
-                        DifferenceRows.of(
+                        DifferenceTree.toRows(
                                 StatusWording.differences(change.address(), update.differences()), update.after()));
             }
             case Change.Replace replace -> {
@@ -47,7 +47,7 @@ final class ChangeView {
                 writeOrigin(change);
                 writeBody(
                         change,
-                        DifferenceRows.of(
+                        DifferenceTree.toRows(
                                 StatusWording.differences(change.address(), replace.differences()), replace.after()));
             }
             case Change.Delete delete -> {
@@ -73,14 +73,14 @@ final class ChangeView {
                 writeHeader(change, "has changed", "");
                 writeBody(
                         change,
-                        DifferenceRows.of(
+                        DifferenceTree.toRows(
                                 StatusWording.differences(change.address(), update.differences()), update.after()));
             }
             case Change.Replace replace -> {
                 writeHeader(change, "has changed", "");
                 writeBody(
                         change,
-                        DifferenceRows.of(
+                        DifferenceTree.toRows(
                                 StatusWording.differences(change.address(), replace.differences()), replace.after()));
             }
             case Change.Delete delete -> {
@@ -103,25 +103,25 @@ final class ChangeView {
 
     /** Writes the previous address of a moved resource, or the ID of an imported one. */
     private void writeOrigin(Change change) {
-        Address from = metadata.moves().get(change.address());
-        if (from != null) {
+        Address previousAddress = metadata.moves().get(change.address());
+        if (previousAddress != null) {
             out.append("  # (moved from ")
-                    .append(ControlCharacters.escapeName(from))
+                    .append(ControlCharacters.escapeName(previousAddress))
                     .append(")\n");
         }
-        String id = metadata.imports().get(change.address());
-        if (id != null) {
+        String importId = metadata.imports().get(change.address());
+        if (importId != null) {
             out.append("  # (imported from \"")
-                    .append(ControlCharacters.escapeName(id))
+                    .append(ControlCharacters.escapeName(importId))
                     .append("\")\n");
         }
     }
 
     /** Writes a resource that is only moved or imported. */
     private void writeMoveOrImport(Change change) {
-        Address from = metadata.moves().get(change.address());
-        if (from != null) {
-            out.append(style.bold("  # " + ControlCharacters.escapeName(from)))
+        Address previousAddress = metadata.moves().get(change.address());
+        if (previousAddress != null) {
+            out.append(style.bold("  # " + ControlCharacters.escapeName(previousAddress)))
                     .append(" has moved to ")
                     .append(style.bold(ControlCharacters.escapeName(change.address())));
             out.append("\n\n");

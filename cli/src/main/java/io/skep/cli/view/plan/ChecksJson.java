@@ -47,8 +47,8 @@ final class ChecksJson {
             JsonWriter.Fields address, String displayName, List<Condition> conditions) {
         String status = status(conditions);
         List<JsonWriter.Fields> problems = conditions.stream()
-                .filter(each -> each.verdict() == Condition.Verdict.FAILS)
-                .map(each -> JsonWriter.object().with("message", each.messageText()))
+                .filter(condition -> condition.verdict() == Condition.Verdict.FAILS)
+                .map(condition -> JsonWriter.object().with("message", condition.messageText()))
                 .toList();
         JsonWriter.Fields instance = JsonWriter.object()
                 .with("address", JsonWriter.object().with("to_display", displayName))

@@ -12,8 +12,8 @@ public final class CostJson {
 
     /** Returns the value of the {@code costs} field. */
     public static JsonWriter.Fields of(FleetCost cost) {
-        List<JsonWriter.Fields> kinds =
-                cost.groups().stream().map(CostJson::kind).toList();
+        List<JsonWriter.Fields> groups =
+                cost.groups().stream().map(CostJson::groupJson).toList();
         List<JsonWriter.Fields> unpriced = cost.unpriced().entrySet().stream()
                 .map(host -> JsonWriter.object()
                         .with("address", host.getKey().toString())
@@ -22,16 +22,18 @@ public final class CostJson {
         return JsonWriter.object()
                 .with("currency", cost.prices().currency())
                 .with("month", amounts(cost.totalBefore(), cost.totalAfter()))
-                .with("kinds", kinds)
+                .with("kinds", groups)
                 .with("unpriced", unpriced);
     }
 
-    private static JsonWriter.Fields kind(FleetCost.Group kind) {
+    private static JsonWriter.Fields groupJson(FleetCost.PriceGroup group) {
         return JsonWriter.object()
-                .with("driver", kind.price().driver())
-                .with("settings", PlanJsonValues.known(kind.price().settings()))
-                .with("hosts", JsonWriter.object().with("before", kind.before()).with("after", kind.after()))
-                .with("month", amounts(kind.costBefore(), kind.costAfter()));
+                .with("driver", group.price().driver())
+                .with("settings", PlanJsonValues.known(group.price().settings()))
+                .with(
+                        "hosts",
+                        JsonWriter.object().with("before", group.before()).with("after", group.after()))
+                .with("month", amounts(group.costBefore(), group.costAfter()));
     }
 
     private static JsonWriter.Fields amounts(BigDecimal before, BigDecimal after) {

@@ -24,10 +24,16 @@ public final class CostView {
         Table table = new Table("HOSTS", "BEFORE", "AFTER", "COST BEFORE", "COST AFTER");
         int hostsBefore = 0;
         int hostsAfter = 0;
-        for (FleetCost.Group kind : cost.groups()) {
-            hostsBefore += kind.before();
-            hostsAfter += kind.after();
-            addRow(table, kind.price().describe(), kind.before(), kind.after(), kind.costBefore(), kind.costAfter());
+        for (FleetCost.PriceGroup group : cost.groups()) {
+            hostsBefore += group.before();
+            hostsAfter += group.after();
+            addRow(
+                    table,
+                    group.price().describe(),
+                    group.before(),
+                    group.after(),
+                    group.costBefore(),
+                    group.costAfter());
         }
         addRow(table, "total", hostsBefore, hostsAfter, cost.totalBefore(), cost.totalAfter());
         String heading = "Monthly host cost in " + cost.prices().currency() + ", based on "
@@ -42,9 +48,9 @@ public final class CostView {
     }
 
     private static void addRow(
-            Table table, String kind, int hostsBefore, int hostsAfter, BigDecimal costBefore, BigDecimal costAfter) {
+            Table table, String label, int hostsBefore, int hostsAfter, BigDecimal costBefore, BigDecimal costAfter) {
         table.addRow(
-                kind,
+                label,
                 Integer.toString(hostsBefore),
                 Integer.toString(hostsAfter),
                 formatAmount(costBefore),

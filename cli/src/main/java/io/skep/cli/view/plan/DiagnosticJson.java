@@ -11,18 +11,18 @@ public final class DiagnosticJson {
     private DiagnosticJson() {}
 
     public static String document(List<Diagnostic> diagnostics, Sources sources) {
-        long errors = diagnostics.stream()
-                .filter(each -> each.severity() == Severity.ERROR)
+        long errorCount = diagnostics.stream()
+                .filter(diagnostic -> diagnostic.severity() == Severity.ERROR)
                 .count();
         return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", "1.0")
-                .with("valid", errors == 0)
-                .with("error_count", errors)
-                .with("warning_count", diagnostics.size() - errors)
+                .with("valid", errorCount == 0)
+                .with("error_count", errorCount)
+                .with("warning_count", diagnostics.size() - errorCount)
                 .with(
                         "diagnostics",
                         diagnostics.stream()
-                                .map(each -> JsonFragments.diagnostic(each, sources))
+                                .map(diagnostic -> JsonFragments.diagnostic(diagnostic, sources))
                                 .toList()));
     }
 }

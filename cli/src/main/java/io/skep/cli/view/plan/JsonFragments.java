@@ -50,7 +50,7 @@ public final class JsonFragments {
         return JsonWriter.object()
                 .with("addr", address.toString())
                 .with("module", address.module())
-                .with("resource", address.in("").toString())
+                .with("resource", address.withModule("").toString())
                 .with("implied_provider", "skep")
                 .with("resource_type", address.kind())
                 .with("resource_name", address.name())

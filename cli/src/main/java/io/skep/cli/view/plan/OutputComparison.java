@@ -36,8 +36,8 @@ final class OutputComparison {
         if (prior instanceof Entries(var priorValues) && planned instanceof Entries(var plannedValues)) {
             return priorValues.keySet().equals(plannedValues.keySet())
                     && priorValues.entrySet().stream()
-                            .allMatch(each ->
-                                    isEqual(each.getValue(), plannedValues.getOrDefault(each.getKey(), Value.NOTHING)));
+                            .allMatch(entry -> isEqual(
+                                    entry.getValue(), plannedValues.getOrDefault(entry.getKey(), Value.NOTHING)));
         }
         if (prior instanceof Items(var priorValues) && planned instanceof Items(var plannedValues)) {
             return priorValues.size() == plannedValues.size()

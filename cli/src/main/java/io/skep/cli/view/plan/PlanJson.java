@@ -31,14 +31,14 @@ public final class PlanJson {
     /**
      * Returns the output of {@code skep show -json FILE}.
      *
-     * @param prior the state that the plan was created from, or empty if it has changed since
+     * @param priorState the state that the plan was created from, or empty if it has changed since
      */
-    public String renderPlan(Plan plan, Optional<State> prior) {
-        return JsonWriter.toJson(planDocument(plan, prior));
+    public String renderPlan(Plan plan, Optional<State> priorState) {
+        return JsonWriter.toJson(planDocument(plan, priorState));
     }
 
     /** Returns the plan document as an object that can be embedded in another document. */
-    public JsonWriter.Fields planDocument(Plan plan, Optional<State> prior) {
+    public JsonWriter.Fields planDocument(Plan plan, Optional<State> priorState) {
         JsonWriter.Fields document = JsonWriter.object()
                 .with("format_version", "1.2")
                 .with("skep_version", version)
@@ -47,15 +47,15 @@ public final class PlanJson {
                 .with(
                         "resource_drift",
                         plan.drift().stream()
-                                .map(change -> change(change, plan, false))
+                                .map(change -> changeJson(change, plan, false))
                                 .toList())
                 .with(
                         "resource_changes",
                         plan.changes().stream()
-                                .map(change -> change(change, plan, true))
+                                .map(change -> changeJson(change, plan, true))
                                 .toList())
-                .with("output_changes", outputChanges(plan, prior));
-        prior.ifPresent(state -> document.with("prior_state", stateDocument(state)));
+                .with("output_changes", outputChanges(plan, priorState));
+        priorState.ifPresent(state -> document.with("prior_state", stateDocument(state)));
         List<JsonWriter.Fields> checks = ChecksJson.of(plan);
         document.withIf(!checks.isEmpty(), "checks", checks);
         return document.with("applyable", !plan.isEmpty())
@@ -108,10 +108,10 @@ public final class PlanJson {
     }
 
     private static List<JsonWriter.Fields> plannedResources(Plan plan) {
-        return plan.desired().values().stream().map(PlanJson::resource).toList();
+        return plan.desired().values().stream().map(PlanJson::plannedResource).toList();
     }
 
-    private static JsonWriter.Fields resource(Resource resource) {
+    private static JsonWriter.Fields plannedResource(Resource resource) {
         return addressFields(resource.address())
                 .with("values", PlanJsonValues.known(resource.spec()))
                 .with("sensitive_values", PlanJsonValues.sensitiveMask(resource.spec()));
@@ -131,7 +131,7 @@ public final class PlanJson {
                 .withIf(resourceState.isPending(), "pending", true);
     }
 
-    private static JsonWriter.Fields change(Change change, Plan plan, boolean isPlanned) {
+    private static JsonWriter.Fields changeJson(Change change, Plan plan, boolean isPlanned) {
         Value before = JsonFragments.before(change);
         Value after = JsonFragments.after(change);
         JsonWriter.Fields details = JsonWriter.object()
@@ -144,16 +144,16 @@ public final class PlanJson {
         if (change instanceof Change.Replace replace) {
             details.with("replace_paths", JsonFragments.replacePaths(replace.differences()));
         }
-        String id = plan.metadata().imports().get(change.address());
-        if (isPlanned && id != null) {
-            details.with("importing", JsonWriter.object().with("id", id));
+        String importId = plan.metadata().imports().get(change.address());
+        if (isPlanned && importId != null) {
+            details.with("importing", JsonWriter.object().with("id", importId));
         }
         String actionReason = isPlanned ? ActionReason.forDocument(change, plan) : "";
         String explanation = JsonFragments.reason(change);
         JsonWriter.Fields fields = addressFields(change.address());
-        Address from = plan.metadata().moves().get(change.address());
-        if (from != null) {
-            fields.with("previous_address", from.toString());
+        Address previousAddress = plan.metadata().moves().get(change.address());
+        if (previousAddress != null) {
+            fields.with("previous_address", previousAddress.toString());
         }
         return fields.with("change", details)
                 .withIf(!actionReason.isEmpty(), "action_reason", actionReason)
@@ -170,9 +170,9 @@ public final class PlanJson {
                 .withIf(address.key().isPresent(), "index", JsonFragments.key(address));
     }
 
-    private static JsonWriter.Fields outputChanges(Plan plan, Optional<State> prior) {
+    private static JsonWriter.Fields outputChanges(Plan plan, Optional<State> priorState) {
         JsonWriter.Fields fields = JsonWriter.object();
-        OutputChange.of(plan, prior.map(State::outputs).orElseGet(TreeMap::new))
+        OutputChange.of(plan, priorState.map(State::outputs).orElseGet(TreeMap::new))
                 .forEach(change -> fields.with(change.name(), outputChange(change)));
         return fields;
     }

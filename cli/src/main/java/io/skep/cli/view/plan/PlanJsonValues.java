@@ -52,7 +52,7 @@ public final class PlanJsonValues {
 
     /** Returns a mask that is true wherever the value is sensitive, and false or empty elsewhere. */
     public static Object sensitiveMask(Value value) {
-        return mask(value, each -> each instanceof Value.Secret || each instanceof Value.Masked);
+        return mask(value, candidate -> candidate instanceof Value.Secret || candidate instanceof Value.Masked);
     }
 
     private static Object mask(Value value, Predicate<Value> predicate) {

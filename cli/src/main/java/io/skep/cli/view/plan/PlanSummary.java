@@ -26,8 +26,8 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
         int change = 0;
         int destroy = 0;
         int forget = 0;
-        for (Change each : changes) {
-            switch (each) {
+        for (Change plannedChange : changes) {
+            switch (plannedChange) {
                 case Change.NoOp _ -> {}
                 case Change.Create _ -> add++;
                 case Change.Update _ -> change++;

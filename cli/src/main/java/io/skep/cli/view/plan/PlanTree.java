@@ -21,19 +21,19 @@ import java.util.TreeSet;
  */
 final class PlanTree {
     private final AnsiStyle style;
-    private final ChangeLine lineRenderer;
+    private final ChangeLineRenderer lineRenderer;
     private final StringBuilder out;
     private final Map<Address, Change> changes = new HashMap<>();
     private final SortedMap<Address, List<Address>> children = new TreeMap<>();
 
-    private PlanTree(AnsiStyle style, ChangeLine lineRenderer, StringBuilder out) {
+    private PlanTree(AnsiStyle style, ChangeLineRenderer lineRenderer, StringBuilder out) {
         this.style = style;
         this.lineRenderer = lineRenderer;
         this.out = out;
     }
 
     static void write(Plan plan, List<Change> nonDestroying, AnsiStyle style, StringBuilder out) {
-        new PlanTree(style, new ChangeLine(style, plan.metadata()), out).write(plan, nonDestroying);
+        new PlanTree(style, new ChangeLineRenderer(style, plan.metadata()), out).write(plan, nonDestroying);
     }
 
     private void write(Plan plan, List<Change> nonDestroying) {

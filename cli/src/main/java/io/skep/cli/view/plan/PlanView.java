@@ -28,14 +28,14 @@ public final class PlanView {
     private final StringBuilder out = new StringBuilder();
     private final PlanMetadata metadata;
     private final ChangeView changeView;
-    private final ChangeLine lineRenderer;
+    private final ChangeLineRenderer lineRenderer;
 
     private PlanView(AnsiStyle style, PlanDetail detail, PlanMetadata metadata) {
         this.style = style;
         this.detail = detail;
         this.metadata = metadata;
         this.changeView = new ChangeView(style, out, metadata);
-        this.lineRenderer = new ChangeLine(style, metadata);
+        this.lineRenderer = new ChangeLineRenderer(style, metadata);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class PlanView {
     private void writeActions(Plan plan) {
         List<Change> visible = visibleChanges(plan.changes());
         List<Change> nonDestroying =
-                visible.stream().filter(each -> !isRemoval(each)).toList();
+                visible.stream().filter(change -> !isRemoval(change)).toList();
         switch (detail) {
             case FULL ->
                 ResourceGroup.groupChanges(nonDestroying).forEach((group, groupChanges) -> {

@@ -59,13 +59,13 @@ public final class JsonProgress implements ProgressDisplay {
 
     /** Prints a diagnostic with extra fields that identify the test file and run. */
     public synchronized void printDiagnostic(Diagnostic diagnostic, Sources sources, JsonWriter.Fields location) {
-        boolean error = diagnostic.severity() == Severity.ERROR;
+        boolean isError = diagnostic.severity() == Severity.ERROR;
         JsonWriter.Fields extraFields =
                 JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
         extraFields.map().putAll(location.map());
         writeLine(
-                error ? "error" : "warn",
-                (error ? "Error: " : "Warning: ") + diagnostic.summary(),
+                isError ? "error" : "warn",
+                (isError ? "Error: " : "Warning: ") + diagnostic.summary(),
                 "diagnostic",
                 extraFields);
     }
@@ -161,7 +161,7 @@ public final class JsonProgress implements ProgressDisplay {
 
     @Override
     public synchronized void tick() {
-        running.overdue(HEARTBEAT_INTERVAL, clock.instant())
+        running.takeOverdue(HEARTBEAT_INTERVAL, clock.instant())
                 .forEach(runningStep -> printProgress(
                         runningStep.step(), "running", runningStep.step().title()));
     }
@@ -207,21 +207,21 @@ public final class JsonProgress implements ProgressDisplay {
 
     private void printChange(String type, String message, Change change, Plan plan) {
         boolean isPlanned = type.equals("planned_change");
-        String reason = isPlanned ? ActionReason.forStream(change, plan) : "";
+        String reason = isPlanned ? ActionReason.forJsonLines(change, plan) : "";
         String explanation = JsonFragments.reason(change);
         JsonWriter.Fields fields = JsonWriter.object().with("resource", JsonFragments.resource(change.address()));
         if (isPlanned) {
-            Address from = plan.metadata().moves().get(change.address());
-            if (from != null) {
-                fields.with("previous_resource", JsonFragments.resource(from));
+            Address previousAddress = plan.metadata().moves().get(change.address());
+            if (previousAddress != null) {
+                fields.with("previous_resource", JsonFragments.resource(previousAddress));
             }
         }
         fields.with("action", isPlanned ? ActionReason.action(change, plan) : JsonFragments.action(change))
                 .withIf(!reason.isEmpty(), "reason", reason)
                 .withIf(!explanation.isEmpty(), "why", explanation);
-        String id = plan.metadata().imports().get(change.address());
-        if (isPlanned && id != null) {
-            fields.with("importing", JsonWriter.object().with("id", id));
+        String importId = plan.metadata().imports().get(change.address());
+        if (isPlanned && importId != null) {
+            fields.with("importing", JsonWriter.object().with("id", importId));
         }
         writeLine(
                 "info",

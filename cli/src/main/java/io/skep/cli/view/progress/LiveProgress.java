@@ -45,8 +45,9 @@ public final class LiveProgress implements ProgressDisplay {
         running.track(event, clock.instant());
         switch (event) {
             case Event.RefreshStarted _, Event.RefreshFinished _, Event.StepStarted _, Event.ChangeCompleted _ -> {}
-            case Event.StepProgress progress -> messages.persistentLine(progress).ifPresent(this::draw);
-            case Event.StepCompleted done -> draw(messages.done(done));
+            case Event.StepProgress progress ->
+                messages.persistentLine(progress).ifPresent(this::draw);
+            case Event.StepCompleted completed -> draw(messages.completed(completed));
             case Event.StepFailed failed -> draw(messages.failed(failed));
             case Event.Stopping stopping -> draw(messages.stopping(stopping));
         }

@@ -33,9 +33,10 @@ public final class PlainProgress implements ProgressDisplay {
         switch (event) {
             case Event.RefreshStarted _ -> refreshShownAt = refreshShownAt.equals(Instant.MAX) ? now : refreshShownAt;
             case Event.RefreshFinished _, Event.ChangeCompleted _ -> {}
-            case Event.StepProgress progress -> messages.persistentLine(progress).ifPresent(this::printLine);
+            case Event.StepProgress progress ->
+                messages.persistentLine(progress).ifPresent(this::printLine);
             case Event.StepStarted started -> printLine(messages.started(started));
-            case Event.StepCompleted done -> printLine(messages.done(done));
+            case Event.StepCompleted completed -> printLine(messages.completed(completed));
             case Event.StepFailed failed -> printLine(messages.failed(failed));
             case Event.Stopping stopping -> printLine(messages.stopping(stopping));
         }
@@ -53,7 +54,7 @@ public final class PlainProgress implements ProgressDisplay {
             refreshShownAt = now;
             out.println(running.refreshProgress(now));
         }
-        running.overdue(HEARTBEAT_INTERVAL, now)
+        running.takeOverdue(HEARTBEAT_INTERVAL, now)
                 .forEach(runningStep -> out.println(
                         messages.stillRunning(runningStep, Duration.between(runningStep.startedAt(), now))));
         out.flush();

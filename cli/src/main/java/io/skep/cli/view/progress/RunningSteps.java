@@ -60,7 +60,7 @@ final class RunningSteps {
     }
 
     /** Returns the steps that have not been shown for the given interval, and marks them as shown. */
-    List<RunningStep> overdue(Duration interval, Instant now) {
+    List<RunningStep> takeOverdue(Duration interval, Instant now) {
         List<RunningStep> overdue = new ArrayList<>();
         steps.replaceAll((_, running) -> {
             if (Duration.between(running.lastShownAt(), now).compareTo(interval) < 0) {

@@ -39,7 +39,7 @@ final class StepMessages {
         return line.startsWith("note: ") ? Optional.of(prefix(event.step()) + line) : Optional.empty();
     }
 
-    String done(Event.StepCompleted event) {
+    String completed(Event.StepCompleted event) {
         return prefix(event.step()) + event.step().title() + ": " + style.green("done") + " after "
                 + DurationFormat.total(event.elapsed());
     }

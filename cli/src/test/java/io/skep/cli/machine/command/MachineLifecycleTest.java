@@ -78,7 +78,7 @@ class MachineLifecycleTest {
 
     @Test
     void create_stores_the_endpoint_and_the_host_key() throws IOException {
-        lifecycle.check();
+        lifecycle.runPreCreateCheck();
         assertThat(cloud.calls).isEmpty();
 
         lifecycle.create();
@@ -127,7 +127,7 @@ class MachineLifecycleTest {
 
         @Override
         public void configure(MachineConfig machine, ParsedArguments flags) {
-            machine.put(engine.getLocalPort(), BLOCK, "EnginePort");
+            machine.put(engine.getLocalPort(), DRIVER_BLOCK, "EnginePort");
             machine.assignLineage();
         }
 

@@ -205,7 +205,7 @@ class MachineTopologyTest {
         MachineCreateCommand create = new MachineCreateCommand();
         DriverMapping driver = new MachineDrivers(new MachineInvocation(
                         "", globals, create, globals, List.of(), context, Optional.empty(), Main::run))
-                .named("generic");
+                .mappingFor("generic");
         List<MachineFlag> flags = new ArrayList<>(create.flags());
         flags.addAll(driver.flags());
         ParsedArguments arguments = ParsedArguments.parse(flags, args, context.environment(), true);

@@ -31,7 +31,7 @@ class SshArgumentsTest {
     void keeps_the_host_key_when_the_address_changes() throws Exception {
         Path knownHosts = writeKnownHosts("web", "10.0.0.1 ssh-ed25519 AAAA\n");
 
-        assertThat(SshArguments.options(List.of(sshArguments("web", "10.0.0.2"))))
+        assertThat(SshArguments.combinedOptions(List.of(sshArguments("web", "10.0.0.2"))))
                 .contains("Port=22", "StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + knownHosts + "\"");
         assertThat(Files.readString(knownHosts)).isEqualTo("10.0.0.2 ssh-ed25519 AAAA\n");
     }
@@ -41,11 +41,11 @@ class SshArgumentsTest {
         Path web = writeKnownHosts("web", "10.0.0.1 ssh-ed25519 AAAA\n");
         Path other = writeKnownHosts("other", "10.0.0.2 ssh-ed25519 BBBB\n");
         List<SshArguments> both = List.of(sshArguments("web", "10.0.0.1"), sshArguments("other", "10.0.0.2"));
-        assertThat(SshArguments.options(both))
+        assertThat(SshArguments.combinedOptions(both))
                 .contains("StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + web + "\" \"" + other + "\"");
 
         Files.delete(other);
-        assertThat(SshArguments.options(both))
+        assertThat(SshArguments.combinedOptions(both))
                 .as("a new host key is written to the file of the machine that has none")
                 .contains("StrictHostKeyChecking=accept-new", "UserKnownHostsFile=\"" + other + "\" \"" + web + "\"");
     }
@@ -85,8 +85,8 @@ class SshArgumentsTest {
                 + writeKnownHosts(name, "10.0.0.1 ssh-ed25519 AAAA\n") + "\"";
     }
 
-    private RemotePath path(String argument) throws MachineUsageException {
-        return RemotePath.parse(invocation(new MachineSshCommand()), argument);
+    private PathArgument path(String argument) throws MachineUsageException {
+        return PathArgument.parse(invocation(new MachineSshCommand()), argument);
     }
 
     private Path writeKnownHosts(String name, String keys) throws IOException {

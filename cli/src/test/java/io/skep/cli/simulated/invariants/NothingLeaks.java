@@ -21,7 +21,8 @@ public final class NothingLeaks implements Invariant {
                 harness.store().load().map(state -> state.resources().keySet()).orElse(Set.of());
         // During a replacement, the entry of the deposed instance accounts for the object that is labeled with the
         // address.
-        Set<Address> current = stored.stream().map(Address::current).collect(Collectors.toSet());
+        Set<Address> current =
+                stored.stream().map(Address::withoutDeposedSuffix).collect(Collectors.toSet());
         List<String> leaked = new ArrayList<>();
         for (SimulatedMachine machine : harness.machines()) {
             if (!stored.contains(machine.tag().address())) {

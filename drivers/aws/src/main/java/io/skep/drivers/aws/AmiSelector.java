@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
  * Selects the AMI for a new host: the configured AMI ID, or the newest image that matches the name pattern and the
  * architecture of the instance type.
  */
-record AmiSelector(Ec2Region cloud) {
+record AmiSelector(Ec2Region region) {
 
     /** The AWS account ID of the Debian project. Source: wiki.debian.org/Cloud/AmazonEC2Image. */
     static final String DEBIAN_ACCOUNT_ID = "136693071363";
@@ -22,17 +22,17 @@ record AmiSelector(Ec2Region cloud) {
     Image select(AwsSettings settings) throws RemoteException, InterruptedException {
         String configuredImage = settings.text("image").orElse("");
         if (configuredImage.startsWith("ami-")) {
-            return newest(cloud.call(
+            return newest(region.call(
                             "DescribeImages",
                             ec2 -> ec2.describeImages(request -> request.imageIds(configuredImage))
                                     .images()))
-                    .orElseThrow(() -> new UserError("Image " + configuredImage + " does not exist in " + cloud.region()
+                    .orElseThrow(() -> new UserError("Image " + configuredImage + " does not exist in " + region.name()
                             + ". AMI IDs are specific to a region."));
         }
         String architecture = architectureOf(settings.instanceType());
         String pattern = configuredImage.isEmpty() ? debianPattern(architecture) : configuredImage;
         String owner = settings.text("image_owner").orElse(DEBIAN_ACCOUNT_ID);
-        List<Image> matches = cloud.call(
+        List<Image> matches = region.call(
                 "DescribeImages",
                 ec2 -> ec2
                         .describeImagesPaginator(request -> request.owners(owner)
@@ -45,7 +45,7 @@ record AmiSelector(Ec2Region cloud) {
                         .toList());
         return newest(matches)
                 .orElseThrow(() ->
-                        new UserError("No image in " + cloud.region() + " matches the name " + pattern + ", the owner "
+                        new UserError("No image in " + region.name() + " matches the name " + pattern + ", the owner "
                                 + owner + " and the architecture " + architecture + ". Change image or image_owner."));
     }
 
@@ -61,7 +61,7 @@ record AmiSelector(Ec2Region cloud) {
      * Returns {@code x86_64} or {@code arm64}. Ignores the 32-bit architecture that some instance types also support.
      */
     private String architectureOf(String instanceType) throws RemoteException, InterruptedException {
-        List<InstanceTypeInfo> types = cloud.call(
+        List<InstanceTypeInfo> types = region.call(
                 "DescribeInstanceTypes",
                 ec2 -> ec2.describeInstanceTypes(request -> request.instanceTypesWithStrings(instanceType))
                         .instanceTypes());
@@ -70,8 +70,8 @@ record AmiSelector(Ec2Region cloud) {
                 .filter(supported -> supported == ArchitectureType.X86_64 || supported == ArchitectureType.ARM64)
                 .map(ArchitectureType::toString)
                 .findFirst()
-                .orElseThrow(
-                        () -> new UserError("Instance type " + instanceType + " supports neither x86_64 nor arm64. Choose another instance_type."));
+                .orElseThrow(() -> new UserError("Instance type " + instanceType
+                        + " supports neither x86_64 nor arm64. Choose another instance_type."));
     }
 
     private static Filter filter(String name, String value) {

@@ -6,7 +6,6 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.machine.Plugin.Power;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -68,7 +67,7 @@ public final class AwsDriver implements Driver, PowerControl {
 
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return hosts().remains(site, tag);
+        return hosts().describeLeftovers(site, tag);
     }
 
     @Override

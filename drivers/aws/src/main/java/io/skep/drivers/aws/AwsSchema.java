@@ -172,7 +172,8 @@ final class AwsSchema {
                 optional("address", new Type.Text(), "Name or IP address of a jump host outside the topology."),
                 defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
                 optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user."),
-                optional("key", new Type.Text(), "The SSH private key file for the jump host. Default: the host's key."),
+                optional(
+                        "key", new Type.Text(), "The SSH private key file for the jump host. Default: the host's key."),
                 optional(
                         "host_key",
                         new Type.Text(),

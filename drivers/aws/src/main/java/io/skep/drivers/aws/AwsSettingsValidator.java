@@ -85,7 +85,8 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         }
         if (text("reached_by").equals("public")
                 && !Values.boolOf(settings, "public_address").orElse(true)) {
-            problems.add("reached_by = \"public\" requires a public address, but public_address = false. Remove one of the two settings.");
+            problems.add(
+                    "reached_by = \"public\" requires a public address, but public_address = false. Remove one of the two settings.");
         }
     }
 

@@ -26,16 +26,19 @@ final class Ec2Clients {
 
     private final SdkHttpClient http;
     private final AwsCredentialsProvider credentials;
-    private final RetryPolicy stateChange;
-    private final RetryPolicy consistency;
+    private final RetryPolicy stateChangePolicy;
+    private final RetryPolicy consistencyPolicy;
     private final Map<ClientKey, Ec2Region> clients = new ConcurrentHashMap<>();
 
     Ec2Clients(
-            SdkHttpClient http, AwsCredentialsProvider credentials, RetryPolicy stateChange, RetryPolicy consistency) {
+            SdkHttpClient http,
+            AwsCredentialsProvider credentials,
+            RetryPolicy stateChangePolicy,
+            RetryPolicy consistencyPolicy) {
         this.http = http;
         this.credentials = credentials;
-        this.stateChange = stateChange;
-        this.consistency = consistency;
+        this.stateChangePolicy = stateChangePolicy;
+        this.consistencyPolicy = consistencyPolicy;
     }
 
     /**
@@ -87,6 +90,6 @@ final class Ec2Clients {
                                 .maxAttempts(MAX_ATTEMPTS)
                                 .build()));
         key.endpoint().map(URI::create).ifPresent(builder::endpointOverride);
-        return new Ec2Region(builder.build(), key.region(), stateChange, consistency);
+        return new Ec2Region(builder.build(), key.region(), stateChangePolicy, consistencyPolicy);
     }
 }

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
  */
 final class Ec2Hosts {
 
-    private record LockKey(Ownership owner, Ec2Region clientFor) {}
+    private record LockKey(Ownership owner, Ec2Region region) {}
 
     private final Ec2Clients clients;
     // Creating a host takes the read lock. Removing the shared resources takes the write lock.
@@ -50,7 +50,7 @@ final class Ec2Hosts {
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Instances instances = new Ec2Instances(clientFor(site));
+        Ec2Instances instances = new Ec2Instances(regionOf(site));
         Optional<Instance> host = instances.find(tag);
         if (host.isEmpty()) {
             instances.rejectForeign(tag);
@@ -58,11 +58,11 @@ final class Ec2Hosts {
         return host.map(instance -> toFound(site, instance));
     }
 
-    Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = clientFor(site);
-        Ec2SecurityGroups groups = new Ec2SecurityGroups(cloud);
+    Optional<String> describeLeftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        Ec2Region region = regionOf(site);
+        Ec2SecurityGroups groups = new Ec2SecurityGroups(region);
         Optional<SecurityGroup> hostGroup = groups.findHostGroup(tag);
-        List<SecurityGroup> leftovers = hostGroup.isEmpty() && new Ec2Instances(cloud).hasNoneOwnedBy(tag.owner())
+        List<SecurityGroup> leftovers = hostGroup.isEmpty() && new Ec2Instances(region).hasNoneOwnedBy(tag.owner())
                 ? groups.findShared(tag.owner())
                 : hostGroup.stream().toList();
         return leftovers.stream().findFirst().map(group -> "its security group " + group.groupName());
@@ -96,16 +96,16 @@ final class Ec2Hosts {
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = clientFor(site);
-        Ec2Instances instances = new Ec2Instances(cloud);
+        Ec2Region region = regionOf(site);
+        Ec2Instances instances = new Ec2Instances(region);
         Optional<Instance> existing = instances.find(tag);
         if (existing.isEmpty()) {
             instances.rejectForeign(tag);
         }
         String id = existing.isPresent()
-                ? new InstanceReconciler(cloud, tag, site).reconcile(existing.get())
-                : launch(cloud, site, tag);
-        Found host = toFound(site, new InstanceWaiter(cloud, tag).awaitRunning(id));
+                ? new InstanceReconciler(region, tag, site).reconcile(existing.get())
+                : launch(region, site, tag);
+        Found host = toFound(site, new InstanceWaiter(region, tag).awaitRunning(id));
         if (!host.ready()) {
             throw new RemoteException(
                     "Instance " + id + " of host " + tag.name() + " is running but has no public address."
@@ -116,64 +116,64 @@ final class Ec2Hosts {
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = clientFor(site);
-        Optional<Instance> existing = new Ec2Instances(cloud).find(tag);
+        Ec2Region region = regionOf(site);
+        Optional<Instance> existing = new Ec2Instances(region).find(tag);
         if (existing.isPresent()) {
-            new InstanceReconciler(cloud, tag, site).start(existing.get());
-            new InstanceWaiter(cloud, tag).awaitRunning(existing.get().instanceId());
+            new InstanceReconciler(region, tag, site).start(existing.get());
+            new InstanceWaiter(region, tag).awaitRunning(existing.get().instanceId());
         }
     }
 
     void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = clientFor(site);
-        Optional<String> id = new Ec2Instances(cloud).find(tag).map(Instance::instanceId);
+        Ec2Region region = regionOf(site);
+        Optional<String> id = new Ec2Instances(region).find(tag).map(Instance::instanceId);
         if (id.isPresent()) {
-            cloud.call("StopInstances", ec2 -> ec2.stopInstances(request -> request.instanceIds(id.get())));
-            new InstanceWaiter(cloud, tag).awaitStopped(id.get());
+            region.call("StopInstances", ec2 -> ec2.stopInstances(request -> request.instanceIds(id.get())));
+            new InstanceWaiter(region, tag).awaitStopped(id.get());
         }
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Ec2Region cloud = clientFor(site);
-        for (Instance instance : new Ec2Instances(cloud).findAll(tag)) {
+        Ec2Region region = regionOf(site);
+        for (Instance instance : new Ec2Instances(region).findAll(tag)) {
             if (Ec2Instances.isLive(instance)) {
-                cloud.call(
+                region.call(
                         "TerminateInstances",
                         ec2 -> ec2.terminateInstances(request -> request.instanceIds(instance.instanceId())));
             }
             if (instance.state().name() != InstanceStateName.TERMINATED) {
-                new InstanceWaiter(cloud, tag).awaitTerminated(instance.instanceId());
+                new InstanceWaiter(region, tag).awaitTerminated(instance.instanceId());
             }
         }
-        Ec2SecurityGroups groups = new Ec2SecurityGroups(cloud);
+        Ec2SecurityGroups groups = new Ec2SecurityGroups(region);
         Optional<SecurityGroup> hostGroup = groups.findHostGroup(tag);
         if (hostGroup.isPresent()) {
             groups.remove(hostGroup.get());
         }
-        ReentrantReadWriteLock lock = lockFor(cloud, tag);
+        ReentrantReadWriteLock lock = lockFor(region, tag);
         lock.writeLock().lockInterruptibly();
         try {
-            if (new Ec2Instances(cloud).hasNoneOwnedBy(tag.owner())) {
+            if (new Ec2Instances(region).hasNoneOwnedBy(tag.owner())) {
                 groups.removeShared(tag.owner());
-                Ec2KeyPair.of(site).generated().remove();
+                Ec2KeyPair.of(site).generatedKey().remove();
             }
         } finally {
             lock.writeLock().unlock();
         }
     }
 
-    private String launch(Ec2Region cloud, Site site, HostTag tag) throws RemoteException, InterruptedException {
+    private String launch(Ec2Region region, Site site, HostTag tag) throws RemoteException, InterruptedException {
         AwsSettings settings = new AwsSettings(site.settings());
-        Ec2Placement placement = Ec2Placement.choose(cloud, settings, tag.name());
-        ReentrantReadWriteLock lock = lockFor(cloud, tag);
+        Ec2Placement placement = Ec2Placement.choose(region, settings, tag.name());
+        ReentrantReadWriteLock lock = lockFor(region, tag);
         lock.readLock().lockInterruptibly();
         try {
             List<String> configuredGroups = settings.texts("security_groups");
             List<String> groups = configuredGroups.isEmpty()
-                    ? new Ec2SecurityGroups(cloud).ensure(tag, settings, placement.vpc())
+                    ? new Ec2SecurityGroups(region).ensure(tag, settings, placement.vpc())
                     : configuredGroups;
             return new InstanceLauncher(
-                            cloud, tag, settings, Ec2KeyPair.of(site).ensurePublicKey())
+                            region, tag, settings, Ec2KeyPair.of(site).ensurePublicKey())
                     .launch(placement, groups);
         } finally {
             lock.readLock().unlock();
@@ -210,13 +210,13 @@ final class Ec2Hosts {
         return configuredTags.isEmpty() ? Entries.NONE : Entries.of(Map.of("tags", Values.textEntries(current)));
     }
 
-    private Ec2Region clientFor(Site site) throws DriverUnavailableException {
+    private Ec2Region regionOf(Site site) throws DriverUnavailableException {
         AwsSettings settings = new AwsSettings(site.settings());
         return clients.forRegion(settings.region(), settings.text("endpoint"));
     }
 
-    private ReentrantReadWriteLock lockFor(Ec2Region cloud, HostTag tag) {
+    private ReentrantReadWriteLock lockFor(Ec2Region region, HostTag tag) {
         return sharedResourceLocks.computeIfAbsent(
-                new LockKey(tag.owner(), cloud), key -> new ReentrantReadWriteLock());
+                new LockKey(tag.owner(), region), key -> new ReentrantReadWriteLock());
     }
 }

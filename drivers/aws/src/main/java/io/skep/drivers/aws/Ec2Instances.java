@@ -16,14 +16,14 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 /**
  * Looks up instances by their tags, without modifying anything. Terminated instances stay visible for about an hour.
  */
-record Ec2Instances(Ec2Region cloud) {
+record Ec2Instances(Ec2Region region) {
 
     /** Returns the host's instance, unless it has none or the instance is terminated or shutting down. */
     Optional<Instance> find(HostTag tag) throws RemoteException, InterruptedException {
         List<Instance> matches =
                 findAll(tag).stream().filter(Ec2Instances::isLive).toList();
         if (matches.size() > 1) {
-            throw new UserError("Multiple instances in " + cloud.region() + " are tagged as " + tag.address() + ": "
+            throw new UserError("Multiple instances in " + region.name() + " are tagged as " + tag.address() + ": "
                     + String.join(
                             ", ", matches.stream().map(Instance::instanceId).toList())
                     + ". Terminate all but one, then run the command again.");
@@ -49,7 +49,7 @@ record Ec2Instances(Ec2Region cloud) {
                 .findFirst();
         if (foreign.isPresent()) {
             throw new ForeignHost("An instance named " + HostLabels.machineName(tag) + " ("
-                    + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and "
+                    + foreign.get().instanceId() + ") already exists in " + region.name() + ", and "
                     + tagsOf(foreign.get()).describeOwner()
                     + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");
         }
@@ -69,7 +69,7 @@ record Ec2Instances(Ec2Region cloud) {
     }
 
     private List<Instance> list(Filter... filters) throws RemoteException, InterruptedException {
-        return cloud.call(
+        return region.call(
                 "DescribeInstances",
                 ec2 -> ec2.describeInstancesPaginator(request -> request.filters(filters)).reservations().stream()
                         .flatMap(reservation -> reservation.instances().stream())

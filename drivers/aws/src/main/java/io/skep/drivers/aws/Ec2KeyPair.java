@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param configuredFile the user's own private key file, if configured
  */
-record Ec2KeyPair(LoginKey generated, Optional<Path> configuredFile) {
+record Ec2KeyPair(LoginKey generatedKey, Optional<Path> configuredFile) {
 
     static Ec2KeyPair of(Site site) {
         AwsSettings settings = new AwsSettings(site.settings());
@@ -24,17 +24,17 @@ record Ec2KeyPair(LoginKey generated, Optional<Path> configuredFile) {
     }
 
     Path file() {
-        return configuredFile.orElseGet(() -> generated.file().toAbsolutePath());
+        return configuredFile.orElseGet(() -> generatedKey.file().toAbsolutePath());
     }
 
     boolean exists() {
-        return configuredFile.isPresent() || generated.exists();
+        return configuredFile.isPresent() || generatedKey.exists();
     }
 
     /** Returns the public key in OpenSSH format. Generates the key first if necessary. */
     String ensurePublicKey() {
         if (configuredFile.isEmpty()) {
-            return generated.ensure();
+            return generatedKey.ensure();
         }
         Path publicKeyFile =
                 configuredFile.get().resolveSibling(configuredFile.get().getFileName() + ".pub");

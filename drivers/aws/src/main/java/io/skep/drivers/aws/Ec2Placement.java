@@ -18,7 +18,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
      * zone, or the first zone in which the VPC has a subnet. Within that zone, prefers the default subnet, then one
      * whose public address setting matches the host's.
      */
-    static Ec2Placement choose(Ec2Region cloud, AwsSettings settings, String host)
+    static Ec2Placement choose(Ec2Region region, AwsSettings settings, String hostName)
             throws RemoteException, InterruptedException {
         List<Filter> filters = new ArrayList<>();
         Optional<String> subnet = settings.text("subnet");
@@ -26,12 +26,12 @@ record Ec2Placement(String subnet, String vpc, String zone) {
             filters.add(filter("subnet-id", subnet.get()));
         } else {
             Optional<String> vpc = settings.text("vpc");
-            filters.add(filter("vpc-id", vpc.isPresent() ? vpc.get() : defaultVpc(cloud)));
+            filters.add(filter("vpc-id", vpc.isPresent() ? vpc.get() : defaultVpc(region)));
             if (!settings.zones().isEmpty()) {
-                filters.add(filter("availability-zone", ZoneSpread.zoneOf(host, settings.zones())));
+                filters.add(filter("availability-zone", ZoneSpread.zoneOf(hostName, settings.zones())));
             }
         }
-        return cloud
+        return region
                 .call(
                         "DescribeSubnets",
                         ec2 -> ec2.describeSubnetsPaginator(request -> request.filters(filters)).subnets().stream()
@@ -43,29 +43,30 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                         .thenComparing(Subnet::subnetId))
                 .map(chosen -> new Ec2Placement(chosen.subnetId(), chosen.vpcId(), chosen.availabilityZone()))
                 .orElseThrow(() ->
-                        new UserError("No subnet in " + cloud.region() + " is available for host " + host + " with "
+                        new UserError("No subnet in " + region.name() + " is available for host " + hostName + " with "
                                 + String.join(
                                         " and ",
                                         filters.stream()
-                                                .map(filter -> filter.name() + " " + filter.values().getFirst())
+                                                .map(filter -> filter.name() + " "
+                                                        + filter.values().getFirst())
                                                 .toList())
                                 + ". Choose another subnet or other zones."));
     }
 
     /** Returns the CIDR blocks of a VPC. */
-    static List<String> cidrBlocks(Ec2Region cloud, String vpc) throws RemoteException, InterruptedException {
-        return cloud
+    static List<String> cidrBlocks(Ec2Region region, String vpc) throws RemoteException, InterruptedException {
+        return region
                 .call(
                         "DescribeVpcs",
                         ec2 -> ec2.describeVpcs(request -> request.vpcIds(vpc)).vpcs())
                 .stream()
-                .flatMap(each -> each.cidrBlockAssociationSet().stream())
+                .flatMap(description -> description.cidrBlockAssociationSet().stream())
                 .map(block -> block.cidrBlock())
                 .toList();
     }
 
-    private static String defaultVpc(Ec2Region cloud) throws RemoteException, InterruptedException {
-        return cloud
+    private static String defaultVpc(Ec2Region region) throws RemoteException, InterruptedException {
+        return region
                 .call(
                         "DescribeVpcs",
                         ec2 -> ec2.describeVpcs(request -> request.filters(filter("is-default", "true")))
@@ -73,7 +74,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                 .stream()
                 .map(Vpc::vpcId)
                 .findFirst()
-                .orElseThrow(() -> new UserError("Region " + cloud.region()
+                .orElseThrow(() -> new UserError("Region " + region.name()
                         + " has no default VPC. Set vpc or subnet, or run `aws ec2 create-default-vpc`."));
     }
 

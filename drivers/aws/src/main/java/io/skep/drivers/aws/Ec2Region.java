@@ -14,11 +14,11 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
  * Sends requests to EC2 in one region and translates their errors. The SDK retries throttled and lost requests, so a
  * failure here means that those retries are exhausted. Thread-safe.
  *
- * @param region the region's name, such as {@code eu-central-1}
- * @param stateChange how to wait for an instance to start, stop or terminate
- * @param consistency how to wait for a change to become visible in EC2's eventually consistent API
+ * @param name the region's name, such as {@code eu-central-1}
+ * @param stateChangePolicy how to wait for an instance to start, stop or terminate
+ * @param consistencyPolicy how to wait for a change to become visible in EC2's eventually consistent API
  */
-record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, RetryPolicy consistency) {
+record Ec2Region(Ec2Client client, String name, RetryPolicy stateChangePolicy, RetryPolicy consistencyPolicy) {
 
     /** Waits up to ten minutes for an instance to change state. */
     static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(200, Duration.ofSeconds(3));
@@ -36,14 +36,14 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
         try {
             return request.apply(client);
         } catch (AwsServiceException e) {
-            throw Ec2Errors.translate(action, region, e);
+            throw Ec2Errors.translate(action, name, e);
         } catch (AbortedException e) {
             InterruptedException interrupted = new InterruptedException("interrupted during the AWS request " + action);
             interrupted.initCause(e);
             throw interrupted;
         } catch (SdkClientException e) {
             throw new RemoteException(
-                    "EC2 in " + region + " did not respond to " + action + ": " + e.getMessage(), true, e);
+                    "EC2 in " + name + " did not respond to " + action + ": " + e.getMessage(), true, e);
         }
     }
 
@@ -53,7 +53,7 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
      */
     <T> T callRetryingNotFound(String action, Function<Ec2Client, T> request)
             throws RemoteException, InterruptedException {
-        Backoff backoff = consistency.start();
+        Backoff backoff = consistencyPolicy.start();
         while (true) {
             try {
                 return call(action, request);

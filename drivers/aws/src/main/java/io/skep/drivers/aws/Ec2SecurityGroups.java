@@ -17,7 +17,7 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
  * Manages the security groups that skep creates. One group is shared by a topology's hosts and lets them reach each
  * other. Each host also has its own group for inbound traffic from outside.
  */
-record Ec2SecurityGroups(Ec2Region cloud) {
+record Ec2SecurityGroups(Ec2Region region) {
 
     private static final int LINEAGE_PREFIX_LENGTH = 8;
     private static final String IN_USE_CODE = "DependencyViolation";
@@ -26,7 +26,8 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      * Creates the shared group and the host's group if they are missing, updates their rules, and returns their IDs.
      */
     List<String> ensure(HostTag tag, AwsSettings settings, String vpc) throws RemoteException, InterruptedException {
-        String sharedId = ensureGroup(vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
+        String sharedId = ensureGroup(
+                vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
         syncRules(sharedId, IngressRule.forSwarmMembers(sharedId));
         Ec2Tags tags = Ec2Tags.of(tag);
         String hostGroupId = ensureGroup(
@@ -34,7 +35,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         boolean sshFromVpc = settings.texts("ssh_from").isEmpty() && !settings.hasPublicAddress();
         syncRules(
                 hostGroupId,
-                IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(cloud, vpc) : List.of(), sharedId));
+                IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(region, vpc) : List.of(), sharedId));
         return List.of(sharedId, hostGroupId);
     }
 
@@ -57,10 +58,10 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      * seconds.
      */
     void remove(SecurityGroup group) throws RemoteException, InterruptedException {
-        Backoff backoff = cloud.consistency().start();
+        Backoff backoff = region.consistencyPolicy().start();
         while (true) {
             try {
-                cloud.call(
+                region.call(
                         "DeleteSecurityGroup",
                         ec2 -> ec2.deleteSecurityGroup(request -> request.groupId(group.groupId())));
                 return;
@@ -102,7 +103,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
             return existing.get();
         }
         try {
-            return cloud.call(
+            return region.call(
                     "CreateSecurityGroup",
                     ec2 -> ec2.createSecurityGroup(request -> request.vpcId(vpc)
                                     .groupName(name)
@@ -127,7 +128,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
      */
     private String awaitVisible(String vpc, String name, Ec2Tags tags, Ec2ApiException duplicate)
             throws RemoteException, InterruptedException {
-        return cloud.consistency().poll(() -> find(vpc, name, tags)).orElseThrow(() -> duplicate);
+        return region.consistencyPolicy().poll(() -> find(vpc, name, tags)).orElseThrow(() -> duplicate);
     }
 
     private Optional<String> find(String vpc, String name, Ec2Tags tags) throws RemoteException, InterruptedException {
@@ -143,7 +144,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
     private void syncRules(String id, List<IngressRule> desired) throws RemoteException, InterruptedException {
         List<IngressRule> existing = readRules(id);
         List<IngressRule> missing = difference(desired, existing);
-        Backoff backoff = cloud.consistency().start();
+        Backoff backoff = region.consistencyPolicy().start();
         while (!missing.isEmpty() && !tryAuthorize(id, missing, backoff)) {
             existing = readRules(id);
             missing = difference(desired, existing);
@@ -152,7 +153,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
                 .filter(IngressRule::isManaged)
                 .toList();
         if (!obsolete.isEmpty()) {
-            cloud.call(
+            region.call(
                     "RevokeSecurityGroupIngress",
                     ec2 -> ec2.revokeSecurityGroupIngress(request -> request.groupId(id)
                             .ipPermissions(obsolete.stream()
@@ -162,7 +163,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
     }
 
     private List<IngressRule> readRules(String id) throws RemoteException, InterruptedException {
-        return cloud
+        return region
                 .callRetryingNotFound(
                         "DescribeSecurityGroups",
                         ec2 -> ec2.describeSecurityGroups(request -> request.groupIds(id))
@@ -186,7 +187,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
     private boolean tryAuthorize(String id, List<IngressRule> rules, Backoff backoff)
             throws RemoteException, InterruptedException {
         try {
-            cloud.callRetryingNotFound(
+            region.callRetryingNotFound(
                     "AuthorizeSecurityGroupIngress",
                     ec2 -> ec2.authorizeSecurityGroupIngress(request -> request.groupId(id)
                             .ipPermissions(rules.stream()
@@ -208,7 +209,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
     }
 
     private List<SecurityGroup> list(Filter... filters) throws RemoteException, InterruptedException {
-        return cloud.call(
+        return region.call(
                 "DescribeSecurityGroups",
                 ec2 ->
                         ec2

@@ -28,16 +28,16 @@ import software.amazon.awssdk.services.ec2.model.SpotInstanceType;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
 /** Launches the instance of one host. Never launches a duplicate, whatever the outcome of earlier requests. */
-record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, String authorizedKey) {
+record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, String authorizedKey) {
 
     private static final int MAX_USER_DATA_BYTES = 16 << 10;
     private static final int MAX_TOKEN_ATTEMPTS = 5;
 
     /** Launches the instance and returns its ID. The instance may not be running yet. */
     String launch(Ec2Placement placement, List<String> groups) throws RemoteException, InterruptedException {
-        RunInstancesRequest request = buildRequest(new AmiSelector(cloud).select(settings), placement, groups);
+        RunInstancesRequest request = buildRequest(new AmiSelector(region).select(settings), placement, groups);
         TreeSet<String> terminatedIds = new TreeSet<>();
-        for (Instance instance : new Ec2Instances(cloud).findAll(tag)) {
+        for (Instance instance : new Ec2Instances(region).findAll(tag)) {
             if (Ec2Instances.isLive(instance)) {
                 // An earlier run launched this instance, and it has only now become visible.
                 return instance.instanceId();
@@ -63,12 +63,12 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
     private Optional<Instance> runInstance(RunInstancesRequest request, Ec2Placement placement)
             throws RemoteException, InterruptedException {
         try {
-            return Optional.of(cloud.callRetryingNotFound("RunInstances", ec2 -> ec2.runInstances(request))
+            return Optional.of(region.callRetryingNotFound("RunInstances", ec2 -> ec2.runInstances(request))
                     .instances()
                     .getFirst());
         } catch (Ec2ApiException e) {
             Optional<CapacityShortage> shortage =
-                    Ec2Errors.shortage(e, settings.instanceType(), cloud.region(), placement.zone());
+                    Ec2Errors.shortage(e, settings.instanceType(), region.name(), placement.zone());
             if (shortage.isPresent()) {
                 throw new CapacityException(shortage.get());
             }
@@ -84,7 +84,7 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
     }
 
     private Optional<Instance> awaitVisible() throws RemoteException, InterruptedException {
-        return cloud.consistency().poll(() -> new Ec2Instances(cloud).find(tag));
+        return region.consistencyPolicy().poll(() -> new Ec2Instances(region).find(tag));
     }
 
     private RunInstancesRequest buildRequest(Image image, Ec2Placement placement, List<String> groups) {
@@ -156,7 +156,9 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
                 extraParts.isEmpty() ? cloudInit.userData() : cloudInit.userData(extraParts.toArray(String[]::new));
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_USER_DATA_BYTES) {
-            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length + " bytes. Shorten user_data.");
+            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + MAX_USER_DATA_BYTES
+                    + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length
+                    + " bytes. Shorten user_data.");
         }
         return Base64.getEncoder().encodeToString(bytes);
     }

@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** Brings an existing instance in line with its current settings and starts it. */
-record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
+record InstanceReconciler(Ec2Region region, HostTag tag, Site site) {
 
     /** Updates the instance's security groups and tags, starts it if necessary, and returns its ID. */
     String reconcile(Instance instance) throws RemoteException, InterruptedException {
@@ -21,13 +21,13 @@ record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
                     + tag.address() + "`.");
         }
         if (settings.texts("security_groups").isEmpty()) {
-            new Ec2SecurityGroups(cloud).ensure(tag, settings, instance.vpcId());
+            new Ec2SecurityGroups(region).ensure(tag, settings, instance.vpcId());
         }
         if (!Ec2Instances.tagsOf(instance)
                 .tags()
                 .entrySet()
                 .containsAll(settings.tags().entrySet())) {
-            cloud.call(
+            region.call(
                     "CreateTags",
                     ec2 -> ec2.createTags(request -> request.resources(id).tags(new Ec2Tags(settings.tags()).toSdk())));
         }
@@ -40,11 +40,11 @@ record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
         String id = instance.instanceId();
         if (instance.state().name() == InstanceStateName.STOPPING) {
             site.say("Waiting for instance " + id + " to stop");
-            new InstanceWaiter(cloud, tag).awaitStopped(id);
+            new InstanceWaiter(region, tag).awaitStopped(id);
         }
         if (instance.state().name() == InstanceStateName.STOPPING
                 || instance.state().name() == InstanceStateName.STOPPED) {
-            cloud.call("StartInstances", ec2 -> ec2.startInstances(request -> request.instanceIds(id)));
+            region.call("StartInstances", ec2 -> ec2.startInstances(request -> request.instanceIds(id)));
         }
     }
 }

@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** Polls an instance until it is running, stopped or terminated. */
-record InstanceWaiter(Ec2Region cloud, HostTag tag) {
+record InstanceWaiter(Ec2Region region, HostTag tag) {
 
     Instance awaitRunning(String id) throws RemoteException, InterruptedException {
         Instance host = await(
@@ -39,7 +39,7 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
     }
 
     private Instance await(String id, Predicate<Instance> condition) throws RemoteException, InterruptedException {
-        Backoff backoff = cloud.stateChange().start();
+        Backoff backoff = region.stateChangePolicy().start();
         while (true) {
             Instance instance = describe(id);
             if (condition.test(instance)) {
@@ -53,7 +53,7 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
     }
 
     private Instance describe(String id) throws RemoteException, InterruptedException {
-        return cloud.callRetryingNotFound(
+        return region.callRetryingNotFound(
                         "DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
                 .reservations()
                 .getFirst()

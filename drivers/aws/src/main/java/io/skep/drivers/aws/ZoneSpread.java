@@ -21,15 +21,15 @@ final class ZoneSpread {
      *
      * @param zones the candidate zones; must not be empty
      */
-    static String zoneOf(String host, List<String> zones) {
-        Matcher matcher = LAST_NUMBER.matcher(host);
-        long index = matcher.find() ? Long.parseLong(matcher.group(1)) : hash(host);
+    static String zoneOf(String hostName, List<String> zones) {
+        Matcher matcher = LAST_NUMBER.matcher(hostName);
+        long index = matcher.find() ? Long.parseLong(matcher.group(1)) : hash(hostName);
         return zones.get((int) (index % zones.size()));
     }
 
-    private static long hash(String host) {
+    private static long hash(String hostName) {
         CRC32 crc = new CRC32();
-        crc.update(host.getBytes(StandardCharsets.UTF_8));
+        crc.update(hostName.getBytes(StandardCharsets.UTF_8));
         return crc.getValue();
     }
 }

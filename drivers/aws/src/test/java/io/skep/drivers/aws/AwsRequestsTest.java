@@ -176,7 +176,7 @@ class AwsRequestsTest {
     @Test
     void a_missing_ssh_key_error_names_the_key_and_the_next_step() throws Exception {
         create(Map.of());
-        Ec2KeyPair.of(site(Map.of())).generated().remove();
+        Ec2KeyPair.of(site(Map.of())).generatedKey().remove();
 
         assertThat(account.driver().find(site(Map.of()), tag()))
                 .map(Found::ready)

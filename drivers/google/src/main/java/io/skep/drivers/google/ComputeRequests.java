@@ -24,14 +24,14 @@ final class ComputeRequests {
     private final String project;
     private final ZoneOperationsClient zoneOperations;
     private final GlobalOperationsClient globalOperations;
-    private final Pace pace;
+    private final Pace clock;
 
     ComputeRequests(
-            String project, ZoneOperationsClient zoneOperations, GlobalOperationsClient globalOperations, Pace pace) {
+            String project, ZoneOperationsClient zoneOperations, GlobalOperationsClient globalOperations, Pace clock) {
         this.project = project;
         this.zoneOperations = zoneOperations;
         this.globalOperations = globalOperations;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     /** Sends a request, retrying with exponential backoff while Google is overloaded or unreachable. */
@@ -123,7 +123,7 @@ final class ComputeRequests {
 
     private void pause(Duration duration, String description) throws RemoteException {
         try {
-            pace.pause(duration);
+            clock.pause(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw RemoteException.stillOpen(description + " was interrupted before skep learned the result", e);

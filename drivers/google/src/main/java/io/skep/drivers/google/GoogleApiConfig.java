@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
  * The endpoint and credentials for Google's SDK clients. The clients send each request once; {@link ComputeRequests}
  * handles retries.
  */
-record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoint, Pace pace) {
+record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoint, Pace clock) {
 
     // The client's default threads would keep the JVM from exiting.
     private static final ExecutorService EXECUTOR = Executors.newVirtualThreadPerTaskExecutor();
@@ -46,7 +46,7 @@ record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoin
                 GlobalOperationsClient.create(globalOperations
                         .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
                         .build()),
-                pace);
+                clock);
         return new SdkComputeApi(
                 project,
                 InstancesClient.create(instances

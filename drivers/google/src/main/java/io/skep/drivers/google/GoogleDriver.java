@@ -6,7 +6,6 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.machine.Plugin.Power;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;

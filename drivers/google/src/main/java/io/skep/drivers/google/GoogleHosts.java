@@ -26,18 +26,18 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  */
 final class GoogleHosts {
 
-    static final String DRIVER = "google";
+    static final String DRIVER_NAME = "google";
 
     private final ComputeApiFactory apiFactory;
     private final Map<String, String> environment;
-    private final Pace pace;
+    private final Pace clock;
     // Host creation holds the read lock. Deleting unused firewall rules takes the write lock.
     private final Map<Ownership, ReadWriteLock> locks = new ConcurrentHashMap<>();
 
-    GoogleHosts(ComputeApiFactory apiFactory, Map<String, String> environment, Pace pace) {
+    GoogleHosts(ComputeApiFactory apiFactory, Map<String, String> environment, Pace clock) {
         this.apiFactory = apiFactory;
         this.environment = environment;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException {
@@ -100,29 +100,29 @@ final class GoogleHosts {
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         TopologyInstances instances = topologyInstances(site);
-        InstanceCreator creator = new InstanceCreator(instances, site, tag, pace);
+        InstanceLifecycle lifecycle = new InstanceLifecycle(instances, site, tag, clock);
         Lock readLock = lockFor(instances).readLock();
         readLock.lockInterruptibly();
         try {
-            creator.create();
+            lifecycle.create();
         } finally {
             readLock.unlock();
         }
-        if (creator.mayLeaveUnusedRules()) {
+        if (lifecycle.mayLeaveUnusedRules()) {
             cleanUp(instances, site, true);
         }
-        creator.updateMetadata();
+        lifecycle.updateMetadata();
         return find(site, tag)
                 .orElseThrow(() -> new RemoteException(
                         "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new InstanceCreator(topologyInstances(site), site, tag, pace).start();
+        new InstanceLifecycle(topologyInstances(site), site, tag, clock).start();
     }
 
     void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new InstanceCreator(topologyInstances(site), site, tag, pace).stop();
+        new InstanceLifecycle(topologyInstances(site), site, tag, clock).stop();
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -149,7 +149,7 @@ final class GoogleHosts {
                 instances.api().deleteFirewall(rule);
             }
             if (instances.listInstances().isEmpty()) {
-                new LoginKey(site, DRIVER).remove();
+                new LoginKey(site, DRIVER_NAME).remove();
             }
         } finally {
             writeLock.unlock();

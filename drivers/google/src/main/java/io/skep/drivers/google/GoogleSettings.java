@@ -47,16 +47,16 @@ record GoogleSettings(Entries values) {
      * Returns the zone for the named host, or empty if it is not known yet. Hosts whose names end in a number are
      * assigned to the zones round-robin; other hosts are assigned by a hash of the name.
      */
-    Optional<String> zone(String host) {
+    Optional<String> zone(String hostName) {
         Optional<String> explicitZone = text("zone");
         List<String> zones = texts("zones");
         if (explicitZone.isPresent() || zones.isEmpty()) {
             return explicitZone;
         }
-        String numericSuffix = host.replaceFirst("^.*?(\\d{0,9})$", "$1");
+        String numericSuffix = hostName.replaceFirst("^.*?(\\d{0,9})$", "$1");
         CRC32 prefixHash = new CRC32();
-        prefixHash.update(
-                host.substring(0, host.length() - numericSuffix.length()).getBytes(UTF_8));
+        prefixHash.update(hostName.substring(0, hostName.length() - numericSuffix.length())
+                .getBytes(UTF_8));
         long index = prefixHash.getValue() + (numericSuffix.isEmpty() ? 0 : Long.parseLong(numericSuffix));
         return Optional.of(zones.get((int) (index % zones.size())));
     }

@@ -23,7 +23,7 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
 
     private static final String SCOPE_PREFIX = "https://www.googleapis.com/auth/";
 
-    Instance build(InstanceMetadata metadata, List<String> tags) {
+    Instance build(InstanceMetadata metadata, List<String> networkTags) {
         Instance.Builder instance = Instance.newBuilder()
                 .setName(GoogleNames.instanceName(tag))
                 .setDescription("Host " + tag.name() + " of skep's topology "
@@ -31,7 +31,7 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
                 .setMachineType("zones/" + zone + "/machineTypes/" + settings.machineType())
                 .putAllLabels(labels(tag, settings))
                 .setMetadata(metadata.toApiMetadata(""))
-                .setTags(Tags.newBuilder().addAllItems(tags))
+                .setTags(Tags.newBuilder().addAllItems(networkTags))
                 .addNetworkInterfaces(networkInterface())
                 .addDisks(bootDisk())
                 .setScheduling(scheduling());

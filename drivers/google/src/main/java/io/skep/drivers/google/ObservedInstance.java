@@ -32,7 +32,7 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
 
     Found toFound() {
         InstanceMetadata metadata = InstanceMetadata.of(instance);
-        LoginKey loginKey = new LoginKey(site, GoogleHosts.DRIVER);
+        LoginKey loginKey = new LoginKey(site, GoogleHosts.DRIVER_NAME);
         Optional<Endpoint> endpoint = instance.getStatus().equals("RUNNING")
                 ? endpoint(metadata, new GoogleSettings(storedSettings.overlaidWith(site.settings())), loginKey)
                 : Optional.empty();

@@ -30,7 +30,7 @@ import java.util.TreeMap;
 
 /** Implements {@link ComputeApi} with Google's SDK, which uses JSON over HTTP. */
 record SdkComputeApi(
-        String project, InstancesClient instances, FirewallsClient firewallsClient, ComputeRequests requests)
+        String project, InstancesClient instancesClient, FirewallsClient firewallsClient, ComputeRequests requests)
         implements ComputeApi {
 
     @Override
@@ -41,7 +41,7 @@ record SdkComputeApi(
                 .build();
         return requests.callWithRetries("Listing the instances of project " + project, () -> {
             List<Instance> result = new ArrayList<>();
-            instances
+            instancesClient
                     .aggregatedList(request)
                     .iterateAll()
                     .forEach(zone -> result.addAll(zone.getValue().getInstancesList()));
@@ -51,7 +51,7 @@ record SdkComputeApi(
 
     @Override
     public Optional<Instance> findInstance(String zone, String name) throws RemoteException {
-        return requests.find("Reading instance " + name, () -> instances.get(project, zone, name));
+        return requests.find("Reading instance " + name, () -> instancesClient.get(project, zone, name));
     }
 
     @Override
@@ -74,7 +74,7 @@ record SdkComputeApi(
         TreeMap<String, String> attributes = new TreeMap<>();
         requests.find(
                         "Reading the guest attributes of instance " + instance.getName(),
-                        () -> instances.getGuestAttributes(request))
+                        () -> instancesClient.getGuestAttributes(request))
                 .ifPresent(response -> {
                     for (GuestAttributesEntry entry : response.getQueryValue().getItemsList()) {
                         attributes.put(entry.getKey(), entry.getValue());
@@ -88,7 +88,7 @@ record SdkComputeApi(
         try {
             return requests.create(
                     "Creating instance " + instance.getName() + " in " + zone,
-                    requestId -> instances
+                    requestId -> instancesClient
                             .insertCallable()
                             .call(InsertInstanceRequest.newBuilder()
                                     .setProject(project)
@@ -105,7 +105,7 @@ record SdkComputeApi(
     public void stop(Instance instance) throws RemoteException {
         requests.execute(
                 "Stopping instance " + instance.getName(),
-                requestId -> instances
+                requestId -> instancesClient
                         .stopCallable()
                         .call(StopInstanceRequest.newBuilder()
                                 .setProject(project)
@@ -120,7 +120,7 @@ record SdkComputeApi(
         if (instance.getStatus().equals("SUSPENDED")) {
             requests.execute(
                     "Resuming instance " + instance.getName(),
-                    requestId -> instances
+                    requestId -> instancesClient
                             .resumeCallable()
                             .call(ResumeInstanceRequest.newBuilder()
                                     .setProject(project)
@@ -131,7 +131,7 @@ record SdkComputeApi(
         } else {
             requests.execute(
                     "Starting instance " + instance.getName(),
-                    requestId -> instances
+                    requestId -> instancesClient
                             .startCallable()
                             .call(StartInstanceRequest.newBuilder()
                                     .setProject(project)
@@ -146,7 +146,7 @@ record SdkComputeApi(
     public void setMetadata(Instance instance, Metadata metadata) throws RemoteException {
         requests.execute(
                 "Updating the metadata of instance " + instance.getName(),
-                requestId -> instances
+                requestId -> instancesClient
                         .setMetadataCallable()
                         .call(SetMetadataInstanceRequest.newBuilder()
                                 .setProject(project)
@@ -161,7 +161,7 @@ record SdkComputeApi(
     public void setTags(Instance instance, Tags tags) throws RemoteException {
         requests.execute(
                 "Updating the network tags of instance " + instance.getName(),
-                requestId -> instances
+                requestId -> instancesClient
                         .setTagsCallable()
                         .call(SetTagsInstanceRequest.newBuilder()
                                 .setProject(project)
@@ -176,7 +176,7 @@ record SdkComputeApi(
     public void setLabels(Instance instance, Map<String, String> labels) throws RemoteException {
         requests.execute(
                 "Updating the labels of instance " + instance.getName(),
-                requestId -> instances
+                requestId -> instancesClient
                         .setLabelsCallable()
                         .call(SetLabelsInstanceRequest.newBuilder()
                                 .setProject(project)
@@ -193,7 +193,7 @@ record SdkComputeApi(
     public void deleteInstance(Instance instance) throws RemoteException {
         requests.delete(
                 "Deleting instance " + instance.getName(),
-                requestId -> instances
+                requestId -> instancesClient
                         .deleteCallable()
                         .call(DeleteInstanceRequest.newBuilder()
                                 .setProject(project)

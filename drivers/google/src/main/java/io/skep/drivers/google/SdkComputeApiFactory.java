@@ -23,10 +23,10 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
     private record ClientKey(String project, Optional<String> endpoint) {}
 
     private final Map<ClientKey, ComputeApi> clients = new ConcurrentHashMap<>();
-    private final Pace pace;
+    private final Pace clock;
 
-    SdkComputeApiFactory(Pace pace) {
-        this.pace = pace;
+    SdkComputeApiFactory(Pace clock) {
+        this.clock = clock;
     }
 
     @Override
@@ -44,7 +44,7 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
         CredentialsProvider credentials =
                 key.endpoint().isPresent() ? NoCredentialsProvider.create() : defaultCredentials();
         try {
-            ComputeApi api = new GoogleApiConfig(credentials, key.endpoint(), pace).open(key.project());
+            ComputeApi api = new GoogleApiConfig(credentials, key.endpoint(), clock).open(key.project());
             clients.put(key, api);
             return api;
         } catch (IOException e) {

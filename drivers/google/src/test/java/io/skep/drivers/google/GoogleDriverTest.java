@@ -37,10 +37,10 @@ class GoogleDriverTest extends PoweredContract {
         return driver(new FakePace(), compute.endpoint());
     }
 
-    private static Driver driver(Pace pace, String endpoint) {
-        SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(pace);
-        return new GoogleDriver(() ->
-                new GoogleHosts((project, _) -> apiFactory.forProject(project, Optional.of(endpoint)), Map.of(), pace));
+    private static Driver driver(Pace clock, String endpoint) {
+        SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(clock);
+        return new GoogleDriver(() -> new GoogleHosts(
+                (project, _) -> apiFactory.forProject(project, Optional.of(endpoint)), Map.of(), clock));
     }
 
     /**
@@ -50,11 +50,11 @@ class GoogleDriverTest extends PoweredContract {
     @Override
     protected Driver dyingAfter(int mutations) {
         AtomicInteger remaining = new AtomicInteger(mutations);
-        Pace pace = new FakePace();
+        Pace clock = new FakePace();
         Pace killingPace = new Pace() {
             @Override
             public Instant now() {
-                return pace.now();
+                return clock.now();
             }
 
             @Override
@@ -62,7 +62,7 @@ class GoogleDriverTest extends PoweredContract {
                 if (remaining.get() == 0) {
                     throw new Killed(compute.mutations.getLast());
                 }
-                pace.pause(duration);
+                clock.pause(duration);
             }
         };
         return driver(killingPace, compute.openEndpoint(remaining));

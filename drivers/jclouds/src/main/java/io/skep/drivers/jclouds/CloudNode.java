@@ -14,14 +14,14 @@ import java.util.Optional;
 record CloudNode(
         String id,
         String name,
-        State state,
+        NodeStatus state,
         Map<String, String> metadata,
         Optional<String> publicAddress,
         Optional<String> privateAddress)
         implements HostLabels {
 
     /** The lifecycle state of a machine. */
-    enum State {
+    enum NodeStatus {
         PENDING,
         RUNNING,
         STOPPED,

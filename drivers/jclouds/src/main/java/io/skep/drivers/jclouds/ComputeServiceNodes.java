@@ -31,7 +31,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
 
     /** Creates a client for a cloud with the credentials in the environment. No request is sent yet. */
     static NodeService open(JcloudsProvider provider, Optional<String> endpoint, Map<String, String> environment) {
-        SilentLoggingModule.disableLogging();
+        JcloudsLogging.disableLogging();
         Properties properties = provider.properties(environment);
         // After a gateway error, jclouds would repeat the create request and get a second machine.
         properties.setProperty(Constants.PROPERTY_MAX_RETRIES, "0");
@@ -70,10 +70,10 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                 node.getId(),
                 Optional.ofNullable(node.getName()).orElse(""),
                 switch (node.getStatus()) {
-                    case RUNNING -> CloudNode.State.RUNNING;
-                    case SUSPENDED -> CloudNode.State.STOPPED;
-                    case ERROR, TERMINATED -> CloudNode.State.FAILED;
-                    case PENDING, UNRECOGNIZED -> CloudNode.State.PENDING;
+                    case RUNNING -> CloudNode.NodeStatus.RUNNING;
+                    case SUSPENDED -> CloudNode.NodeStatus.STOPPED;
+                    case ERROR, TERMINATED -> CloudNode.NodeStatus.FAILED;
+                    case PENDING, UNRECOGNIZED -> CloudNode.NodeStatus.PENDING;
                 },
                 Map.copyOf(node.getUserMetadata()),
                 node.getPublicAddresses().stream().findFirst(),
@@ -133,7 +133,8 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                                 && pattern.matcher(candidate.getName()).matches()))
                 .max(Comparator.comparing(
                         candidate -> Optional.ofNullable(candidate.getName()).orElse("")))
-                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + selector + "\". Check the " + kind + " setting."));
+                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + selector
+                        + "\". Check the " + kind + " setting."));
     }
 
     @Override

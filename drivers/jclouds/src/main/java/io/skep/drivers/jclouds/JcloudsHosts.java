@@ -69,14 +69,14 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
                     + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with"
                     + " `skep apply -replace='" + tag.address() + "'`.");
         }
-        if (node.state() == CloudNode.State.FAILED) {
+        if (node.state() == CloudNode.NodeStatus.FAILED) {
             throw new RemoteException(
                     "Machine " + node.id() + " of host " + tag.name()
                             + " has failed. Inspect it in the cloud's console, or replace it with `skep apply -replace='"
                             + tag.address() + "'`.",
                     false);
         }
-        if (node.state() == CloudNode.State.STOPPED) {
+        if (node.state() == CloudNode.NodeStatus.STOPPED) {
             nodes.start(node.id());
         }
         return toFound(site, requireRunning(tag));
@@ -128,7 +128,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
 
     private CloudNode requireRunning(HostTag tag) throws RemoteException, InterruptedException {
         List<CloudNode> existing = findMachines(tag);
-        if (existing.isEmpty() || existing.getFirst().state() != CloudNode.State.RUNNING) {
+        if (existing.isEmpty() || existing.getFirst().state() != CloudNode.NodeStatus.RUNNING) {
             throw new RemoteException(
                     "The machine of host " + tag.name()
                             + " is not running yet. Run `skep apply` again to continue waiting.",
@@ -162,7 +162,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
         Entries settings = storedSettings(node);
         String user = Values.textOf(settings, "user").orElseGet(() -> new JcloudsSettings(Entries.NONE).user());
         Optional<Endpoint> endpoint = sshAddress
-                .filter(address -> node.state() == CloudNode.State.RUNNING)
+                .filter(address -> node.state() == CloudNode.NodeStatus.RUNNING)
                 .map(address -> new Endpoint(
                         address,
                         22,

@@ -82,7 +82,9 @@ enum JcloudsProvider {
 
     /** Returns the API endpoint from the environment, or empty if jclouds has a built-in endpoint for this provider. */
     Optional<String> endpoint(Map<String, String> environment) {
-        return endpointVariable.isEmpty() ? Optional.empty() : Optional.of(requireVariable(environment, endpointVariable));
+        return endpointVariable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(requireVariable(environment, endpointVariable));
     }
 
     Properties properties(Map<String, String> environment) {

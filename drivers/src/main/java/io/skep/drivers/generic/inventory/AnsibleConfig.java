@@ -1,6 +1,6 @@
 package io.skep.drivers.generic.inventory;
 
-import io.skep.drivers.generic.inventory.Inventory.Setting;
+import io.skep.drivers.generic.inventory.Inventory.AnsibleVariable;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.HomeDirectory;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param settings the settings, keyed by {@code section.key}
  */
-record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Setting> settings) {
+record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, AnsibleVariable> settings) {
 
     private static final String FILE_NAME = "ansible.cfg";
     private static final Pattern SECTION = Pattern.compile("\\[([^]]+)].*");
@@ -30,7 +30,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
      * one, adds a note to the inventory that it is not read.
      */
     static Optional<AnsibleConfig> find(
-            InventoryFiles files, List<Path> nearby, Map<String, String> environment, Inventory inventory) {
+            InventoryFiles files, List<Path> nearbyDirectories, Map<String, String> environment, Inventory inventory) {
         Stream<Path> fromEnvironment = Optional.ofNullable(environment.get("ANSIBLE_CONFIG")).stream()
                 .map(files::resolve)
                 .map(path -> Files.isDirectory(path) ? path.resolve(FILE_NAME) : path);
@@ -41,7 +41,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
                                 HomeDirectory.of(environment).resolve("." + FILE_NAME)))
                 .filter(Files::isRegularFile)
                 .findFirst();
-        nearby.stream()
+        nearbyDirectories.stream()
                 .map(directory -> directory.resolve(FILE_NAME))
                 .filter(other -> Files.isRegularFile(other) && !found.equals(Optional.of(other)))
                 .forEach(other -> inventory.addNote(files.displayName(other)
@@ -50,7 +50,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     }
 
     static AnsibleConfig read(InventoryFiles files, Path file, Map<String, String> environment) {
-        Map<String, Setting> settings = new HashMap<>();
+        Map<String, AnsibleVariable> settings = new HashMap<>();
         List<String> lines = files.readText(file).lines().map(String::strip).toList();
         String section = "";
         for (int index = 0; index < lines.size(); index++) {
@@ -61,7 +61,8 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
             } else if (entry.matches() && !entry.group(2).isEmpty()) {
                 settings.put(
                         section + "." + entry.group(1).toLowerCase(Locale.ROOT),
-                        new Setting(Setting.unquote(entry.group(2)), files.displayName(file) + ":" + (index + 1)));
+                        new AnsibleVariable(
+                                AnsibleVariable.unquote(entry.group(2)), files.displayName(file) + ":" + (index + 1)));
             }
         }
         return new AnsibleConfig(files, file, HomeDirectory.of(environment), settings);
@@ -69,7 +70,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
 
     /** Returns the paths in the {@code inventory} setting. */
     List<Path> inventories() {
-        Setting list = get("defaults.inventory")
+        AnsibleVariable list = get("defaults.inventory")
                 .orElseThrow(() -> new UserError(
                         files.displayName(file) + " names no inventory. Pass the inventory to -ansible."));
         return Stream.of(list.value().split(",", -1))
@@ -93,14 +94,14 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     }
 
     /** Resolves a relative path against the directory of the configuration file. */
-    private Setting resolvePath(Setting setting) {
+    private AnsibleVariable resolvePath(AnsibleVariable setting) {
         return setting.value().startsWith("~")
                 ? setting
-                : new Setting(
+                : new AnsibleVariable(
                         files.displayName(file.resolveSibling(setting.value()).normalize()), setting.location());
     }
 
-    private Optional<Setting> get(String key) {
+    private Optional<AnsibleVariable> get(String key) {
         return Optional.ofNullable(settings.get(key));
     }
 }

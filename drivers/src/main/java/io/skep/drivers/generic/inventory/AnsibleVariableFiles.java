@@ -23,14 +23,14 @@ record AnsibleVariableFiles(InventoryFiles files, Inventory inventory) {
         }
     }
 
-    private Map<String, Inventory.Setting> readVariables(Path directory, String name) {
-        Map<String, Inventory.Setting> variables = new LinkedHashMap<>();
+    private Map<String, Inventory.AnsibleVariable> readVariables(Path directory, String name) {
+        Map<String, Inventory.AnsibleVariable> variables = new LinkedHashMap<>();
         for (Path file : filesOf(directory, name)) {
             String text = files.readText(file);
             if (text.startsWith(VAULT_HEADER)) {
                 inventory.addNote(files.displayName(file) + " is encrypted and is not read.");
             } else {
-                variables.putAll(YamlValue.parse(files.displayName(file), text).settings());
+                variables.putAll(YamlValue.parse(files.displayName(file), text).variables());
             }
         }
         return variables;
@@ -49,7 +49,7 @@ record AnsibleVariableFiles(InventoryFiles files, Inventory inventory) {
                 .filter(Files::exists)
                 .findFirst()
                 .map(path -> Files.isDirectory(path)
-                        ? files.listRecursively(path, each -> each.matches("[^.]*[^.~]|[^.].*\\.(ya?ml|json)"))
+                        ? files.listRecursively(path, fileName -> fileName.matches("[^.]*[^.~]|[^.].*\\.(ya?ml|json)"))
                         : List.of(path))
                 .orElse(List.of());
     }

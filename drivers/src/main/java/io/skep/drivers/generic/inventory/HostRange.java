@@ -33,17 +33,17 @@ final class HostRange {
         }
         List<String> names = new ArrayList<>();
         List<String> suffixes = expand(pattern.substring(matcher.end()), location);
-        for (String each : expandRange(matcher, location)) {
+        for (String member : expandRange(matcher, location)) {
             for (String suffix : suffixes) {
-                names.add(pattern.substring(0, matcher.start()) + each + suffix);
+                names.add(pattern.substring(0, matcher.start()) + member + suffix);
             }
             checkCount(names.size(), location);
         }
         return names;
     }
 
-    static void checkCount(int hosts, String location) {
-        if (hosts > MAX_HOSTS) {
+    static void checkCount(int hostCount, String location) {
+        if (hostCount > MAX_HOSTS) {
             throw new UserError(location + ": an inventory may have at most " + MAX_HOSTS + " hosts.");
         }
     }
@@ -62,11 +62,11 @@ final class HostRange {
         }
         boolean padded = isNumeric && from.length() > 1 && from.startsWith("0");
         List<String> members = new ArrayList<>();
-        for (int each = first; each <= last; each += step) {
-            String number = Integer.toString(each);
+        for (int value = first; value <= last; value += step) {
+            String number = Integer.toString(value);
             members.add(
                     !isNumeric
-                            ? Character.toString(each)
+                            ? Character.toString(value)
                             : "0".repeat(padded ? Math.max(0, from.length() - number.length()) : 0) + number);
         }
         return members;

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads an inventory in Ansible's INI format. */
-record IniInventory(String name, String text) {
+record IniInventory(String fileName, String text) {
 
     private static final Pattern SECTION = Pattern.compile("\\[([^]:]+)(?::(\\w+))?]\\s*(?:#.*)?");
 
@@ -29,7 +29,7 @@ record IniInventory(String name, String text) {
         String sectionType = "hosts";
         String[] lines = text.split("\\r?\\n", -1);
         for (int index = 0; index < lines.length; index++) {
-            String location = name + ":" + (index + 1);
+            String location = fileName + ":" + (index + 1);
             String line = lines[index].strip();
             if (line.isEmpty() || line.startsWith("#") || line.startsWith(";")) {
                 continue;
@@ -50,14 +50,15 @@ record IniInventory(String name, String text) {
                 case "vars" -> parseVariable(inventory, group, line, location);
                 case "children" -> inventory.addChild(group, withoutComment(line));
                 default ->
-                    throw new UserError(location + ": unknown section type in [" + group + ":" + sectionType + "]. Expected vars or children.");
+                    throw new UserError(location + ": unknown section type in [" + group + ":" + sectionType
+                            + "]. Expected vars or children.");
             }
         }
     }
 
     private static void parseHost(Inventory inventory, String group, String line, String location) {
         List<String> tokens = tokenize(line, location);
-        Map<String, Inventory.Setting> variables = new LinkedHashMap<>();
+        Map<String, Inventory.AnsibleVariable> variables = new LinkedHashMap<>();
         for (String token : tokens.subList(1, tokens.size())) {
             int equals = token.indexOf('=');
             if (equals <= 0) {
@@ -66,7 +67,8 @@ record IniInventory(String name, String text) {
             }
             variables.put(
                     token.substring(0, equals),
-                    new Inventory.Setting(Inventory.Setting.unquote(token.substring(equals + 1)), location));
+                    new Inventory.AnsibleVariable(
+                            Inventory.AnsibleVariable.unquote(token.substring(equals + 1)), location));
         }
         inventory.addHost(group, tokens.getFirst(), variables, location);
     }
@@ -79,7 +81,9 @@ record IniInventory(String name, String text) {
         Matcher quoted = QUOTED.matcher(matcher.group(2));
         String value = quoted.matches() ? quoted.group(1) : withoutComment(matcher.group(2));
         inventory.setGroupVariable(
-                group, matcher.group(1), new Inventory.Setting(Inventory.Setting.unquote(value), location));
+                group,
+                matcher.group(1),
+                new Inventory.AnsibleVariable(Inventory.AnsibleVariable.unquote(value), location));
     }
 
     /** Splits as Python's shlex does: quotes anywhere in a word, backslash escapes, and a comment from any unquoted #. */

@@ -25,7 +25,7 @@ public final class Inventory {
     /** The group of the hosts that are in no other group. */
     static final String UNGROUPED = "ungrouped";
 
-    private static final Pattern MANAGERS = Pattern.compile("(?i)(docker[-_]?)?(swarm[-_]?)?managers?");
+    private static final Pattern MANAGER_GROUP_NAME = Pattern.compile("(?i)(docker[-_]?)?(swarm[-_]?)?managers?");
 
     /** A name with any ranges, or an IPv6 address in brackets, followed by a port. */
     private static final Pattern WITH_PORT =
@@ -36,9 +36,9 @@ public final class Inventory {
      *
      * @param opaque whether the value is encrypted or a collection, in which case {@code value} is empty
      */
-    record Setting(String value, String location, boolean opaque) {
+    record AnsibleVariable(String value, String location, boolean opaque) {
 
-        Setting(String value, String location) {
+        AnsibleVariable(String value, String location) {
             this(value, location, false);
         }
 
@@ -54,32 +54,32 @@ public final class Inventory {
     /** A host or a group. */
     private static final class Member {
         private final Set<String> parents = new LinkedHashSet<>();
-        private final Map<String, Setting> variables = new LinkedHashMap<>();
+        private final Map<String, AnsibleVariable> variables = new LinkedHashMap<>();
 
         /** The variables from group_vars or host_vars. */
-        private final Map<String, Setting> fromFiles = new LinkedHashMap<>();
+        private final Map<String, AnsibleVariable> fromFiles = new LinkedHashMap<>();
     }
 
     private final Map<String, Member> groups = new LinkedHashMap<>(Map.of(ALL, new Member()));
     private final Map<String, Member> hosts = new LinkedHashMap<>();
-    private final Map<String, Setting> defaults = new LinkedHashMap<>();
+    private final Map<String, AnsibleVariable> defaults = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    void addHost(String group, String pattern, Map<String, Setting> variables, String location) {
-        Matcher port = WITH_PORT.matcher(pattern);
-        boolean hasPort = port.matches();
-        String names = !hasPort ? pattern : port.group(1) == null ? port.group(2) : port.group(1);
+    void addHost(String group, String pattern, Map<String, AnsibleVariable> variables, String location) {
+        Matcher portMatcher = WITH_PORT.matcher(pattern);
+        boolean hasPort = portMatcher.matches();
+        String names = !hasPort ? pattern : portMatcher.group(1) == null ? portMatcher.group(2) : portMatcher.group(1);
         if (names.isBlank() || (names.endsWith(":") && !names.endsWith("::"))) {
             throw new UserError(location + ": \"" + pattern + "\" is not a valid host. Expected NAME or NAME:PORT.");
         }
-        group(group);
+        getOrCreateGroup(group);
         for (String name : HostRange.expand(names, location)) {
             // As in Ansible, a port applies only where the host is first listed.
             boolean first = !hosts.containsKey(name);
             Member host = hosts.computeIfAbsent(name, _ -> new Member());
             if (hasPort && first) {
-                host.variables.put("ansible_port", new Setting(port.group(3), location));
-            } else if (hasPort && !hasValue(host, "ansible_port", port.group(3))) {
+                host.variables.put("ansible_port", new AnsibleVariable(portMatcher.group(3), location));
+            } else if (hasPort && !hasValue(host, "ansible_port", portMatcher.group(3))) {
                 addNote(location + ": the port of " + name
                         + " is ignored, as in Ansible, because the host is named earlier.");
             }
@@ -90,34 +90,34 @@ public final class Inventory {
     }
 
     private static boolean hasValue(Member member, String name, String value) {
-        Setting setting = member.variables.get(name);
-        return setting != null && setting.value().equals(value);
+        AnsibleVariable variable = member.variables.get(name);
+        return variable != null && variable.value().equals(value);
     }
 
     void addChild(String group, String child) {
-        group(group);
-        group(child).parents.add(group);
+        getOrCreateGroup(group);
+        getOrCreateGroup(child).parents.add(group);
     }
 
-    void setGroupVariable(String group, String name, Setting setting) {
-        group(group).variables.put(name, setting);
+    void setGroupVariable(String group, String name, AnsibleVariable variable) {
+        getOrCreateGroup(group).variables.put(name, variable);
     }
 
-    void addGroupFileVariables(String group, Map<String, Setting> variables) {
-        group(group).fromFiles.putAll(variables);
+    void addGroupFileVariables(String group, Map<String, AnsibleVariable> variables) {
+        getOrCreateGroup(group).fromFiles.putAll(variables);
     }
 
-    void addHostFileVariables(String host, Map<String, Setting> variables) {
+    void addHostFileVariables(String host, Map<String, AnsibleVariable> variables) {
         hosts.computeIfAbsent(host, _ -> new Member()).fromFiles.putAll(variables);
     }
 
     /** Adds a default from ansible.cfg, which applies if the variable is not set. */
-    void setDefault(String name, Setting setting) {
-        defaults.put(name, setting);
+    void setDefault(String name, AnsibleVariable variable) {
+        defaults.put(name, variable);
     }
 
     List<String> groupNames() {
-        group(UNGROUPED);
+        getOrCreateGroup(UNGROUPED);
         return List.copyOf(groups.keySet());
     }
 
@@ -129,7 +129,7 @@ public final class Inventory {
         notes.add(text);
     }
 
-    private Member group(String name) {
+    private Member getOrCreateGroup(String name) {
         return groups.computeIfAbsent(name, _ -> new Member());
     }
 
@@ -152,7 +152,7 @@ public final class Inventory {
     public Set<String> managers() {
         Set<String> managers = new LinkedHashSet<>();
         hosts.forEach((name, host) -> {
-            if (ancestors(host).stream().anyMatch(MANAGERS.asMatchPredicate())) {
+            if (ancestors(host).stream().anyMatch(MANAGER_GROUP_NAME.asMatchPredicate())) {
                 managers.add(name);
             }
         });
@@ -176,9 +176,10 @@ public final class Inventory {
                 Optional.empty()));
     }
 
-    private Map<String, Setting> mergeVariables(Member host) {
-        List<Member> ancestors = ancestors(host).stream().map(this::group).toList();
-        Map<String, Setting> merged = new LinkedHashMap<>(defaults);
+    private Map<String, AnsibleVariable> mergeVariables(Member host) {
+        List<Member> ancestors =
+                ancestors(host).stream().map(this::getOrCreateGroup).toList();
+        Map<String, AnsibleVariable> merged = new LinkedHashMap<>(defaults);
         ancestors.forEach(group -> merged.putAll(group.variables));
         ancestors.forEach(group -> merged.putAll(group.fromFiles));
         merged.putAll(host.variables);
@@ -203,8 +204,8 @@ public final class Inventory {
     }
 
     private int priority(String group) {
-        Setting setting = group(group).variables.get(InventoryVariables.PRIORITY);
-        return setting != null && setting.value().matches("-?\\d{1,9}") ? Integer.parseInt(setting.value()) : 1;
+        AnsibleVariable variable = getOrCreateGroup(group).variables.get(InventoryVariables.PRIORITY);
+        return variable != null && variable.value().matches("-?\\d{1,9}") ? Integer.parseInt(variable.value()) : 1;
     }
 
     /** Returns a group's depth below {@code all}, and records the depths of its ancestors. */
@@ -222,7 +223,7 @@ public final class Inventory {
         }
         descendants.add(name);
         int depth = 1;
-        for (String parent : group(name).parents) {
+        for (String parent : getOrCreateGroup(name).parents) {
             depth = Math.max(depth, depth(parent, depths, descendants) + 1);
         }
         descendants.removeLast();

@@ -57,7 +57,7 @@ record InventoryFiles(Path directory) {
             if (!visited.add(parent.toRealPath())) {
                 return;
             }
-            for (Path entry : entries.filter(each -> filter.test(String.valueOf(each.getFileName())))
+            for (Path entry : entries.filter(child -> filter.test(String.valueOf(child.getFileName())))
                     .sorted()
                     .toList()) {
                 if (Files.isDirectory(entry)) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The effective variables of one inventory host. Has no side effects. */
-record InventoryVariables(Map<String, Inventory.Setting> variables) {
+record InventoryVariables(Map<String, Inventory.AnsibleVariable> variables) {
 
     static final String PRIORITY = "ansible_group_priority";
 
@@ -35,10 +35,10 @@ record InventoryVariables(Map<String, Inventory.Setting> variables) {
     }
 
     Optional<Integer> port() {
-        return firstSetting(PORT).map(setting -> {
-            int port = setting.value().matches("\\d{1,5}") ? Integer.parseInt(setting.value()) : 0;
+        return firstVariable(PORT).map(variable -> {
+            int port = variable.value().matches("\\d{1,5}") ? Integer.parseInt(variable.value()) : 0;
             if (port < 1 || port > 65535) {
-                throw new UserError(setting.location() + ": \"" + setting.value() + "\" is not a valid port.");
+                throw new UserError(variable.location() + ": \"" + variable.value() + "\" is not a valid port.");
             }
             return port;
         });
@@ -62,20 +62,20 @@ record InventoryVariables(Map<String, Inventory.Setting> variables) {
     /** Returns a note for each variable that is ignored. */
     List<String> ignoredVariableNotes() {
         List<String> notes = new ArrayList<>();
-        variables.forEach((name, setting) -> {
+        variables.forEach((name, variable) -> {
             if (SECRET_VARIABLES.contains(name)) {
-                notes.add(setting.location() + ": " + name
+                notes.add(variable.location() + ": " + name
                         + " is a secret and is ignored. Set password or sudo_password ="
                         + " var.NAME in the driver block, using a sensitive variable.");
             } else if (name.matches("ansible_ssh_(common_|extra_)?args")) {
-                notes.add(setting.location() + ": the ssh options in " + name
+                notes.add(variable.location() + ": the ssh options in " + name
                         + " are ignored. For a bastion, add a jump block or ssh_config to the driver block.");
-            } else if (setting.opaque() && isSupported(name)) {
-                notes.add(setting.location() + ": " + name + " is encrypted or not plain text and is ignored.");
-            } else if (isTemplate(setting)) {
-                notes.add(setting.location() + ": " + name + " is an Ansible template and is ignored.");
+            } else if (variable.opaque() && isSupported(name)) {
+                notes.add(variable.location() + ": " + name + " is encrypted or not plain text and is ignored.");
+            } else if (isTemplate(variable)) {
+                notes.add(variable.location() + ": " + name + " is an Ansible template and is ignored.");
             } else if (!isSupported(name)) {
-                notes.add(setting.location() + ": " + name + " has no equivalent in skep and is ignored.");
+                notes.add(variable.location() + ": " + name + " has no equivalent in skep and is ignored.");
             }
         });
         return notes;
@@ -91,18 +91,18 @@ record InventoryVariables(Map<String, Inventory.Setting> variables) {
     }
 
     private Optional<String> firstValue(List<String> names) {
-        return firstSetting(names).map(Inventory.Setting::value);
+        return firstVariable(names).map(Inventory.AnsibleVariable::value);
     }
 
-    private Optional<Inventory.Setting> firstSetting(List<String> names) {
+    private Optional<Inventory.AnsibleVariable> firstVariable(List<String> names) {
         return names.stream()
                 .filter(variables::containsKey)
                 .map(variables::get)
-                .filter(setting -> !isTemplate(setting) && !setting.value().isEmpty())
+                .filter(variable -> !isTemplate(variable) && !variable.value().isEmpty())
                 .findFirst();
     }
 
-    private static boolean isTemplate(Inventory.Setting setting) {
-        return setting.value().contains("{{") || setting.value().contains("{%");
+    private static boolean isTemplate(Inventory.AnsibleVariable variable) {
+        return variable.value().contains("{{") || variable.value().contains("{%");
     }
 }

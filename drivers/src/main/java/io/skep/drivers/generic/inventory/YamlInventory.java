@@ -12,10 +12,10 @@ final class YamlInventory {
      * Identifies a group definition that has been read. YAML aliases can repeat a definition any number of times, so
      * each is read only once. Nodes compare by identity.
      */
-    private record Definition(String readGroup, Node node) {}
+    private record GroupDefinition(String group, Node node) {}
 
     private final Inventory inventory;
-    private final Set<Definition> visited = new HashSet<>();
+    private final Set<GroupDefinition> visited = new HashSet<>();
 
     YamlInventory(Inventory inventory) {
         this.inventory = inventory;
@@ -37,14 +37,14 @@ final class YamlInventory {
             inventory.addNote(definition.location() + ": \"" + group + "\" is not a group and is ignored.");
             return;
         }
-        if (!visited.add(new Definition(group, definition.node()))) {
+        if (!visited.add(new GroupDefinition(group, definition.node()))) {
             return;
         }
         definition.entries().forEach((key, value) -> {
             switch (key) {
                 case "hosts" -> readHosts(group, value);
                 case "vars" ->
-                    value.settings().forEach((name, setting) -> inventory.setGroupVariable(group, name, setting));
+                    value.variables().forEach((name, variable) -> inventory.setGroupVariable(group, name, variable));
                 case "children" -> readChildren(group, value, depth);
                 default ->
                     inventory.addNote(
@@ -59,7 +59,7 @@ final class YamlInventory {
                         name -> inventory.addHost(group, name, Map.of(), hosts.location()),
                         () -> hosts.entries()
                                 .forEach((pattern, host) ->
-                                        inventory.addHost(group, pattern, host.settings(), host.location())));
+                                        inventory.addHost(group, pattern, host.variables(), host.location())));
     }
 
     private void readChildren(String group, YamlValue children, int depth) {

@@ -1,6 +1,6 @@
 package io.skep.drivers.generic.inventory;
 
-import io.skep.drivers.generic.inventory.Inventory.Setting;
+import io.skep.drivers.generic.inventory.Inventory.AnsibleVariable;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.data.YamlInput;
 import java.util.Collections;
@@ -74,16 +74,16 @@ record YamlValue(String file, int line, Node node) {
     }
 
     /** Returns the entries as Ansible variables. */
-    Map<String, Setting> settings() {
-        Map<String, Setting> settings = new LinkedHashMap<>();
-        entries().forEach((name, value) -> settings.put(name, value.toSetting()));
-        return settings;
+    Map<String, AnsibleVariable> variables() {
+        Map<String, AnsibleVariable> variables = new LinkedHashMap<>();
+        entries().forEach((name, value) -> variables.put(name, value.toVariable()));
+        return variables;
     }
 
-    private Setting toSetting() {
+    private AnsibleVariable toVariable() {
         boolean opaque =
                 !(node instanceof ScalarNode) || node.getTag().getValue().startsWith("!vault");
-        return new Setting(opaque ? "" : text().orElse(""), location(), opaque);
+        return new AnsibleVariable(opaque ? "" : text().orElse(""), location(), opaque);
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.Set;
 record MatchLine(List<Criterion> criteria) {
 
     /** Whether a block applies. It is unknown if that depends on a criterion that skep does not evaluate, such as {@code exec}. */
-    enum Result {
+    enum MatchOutcome {
         YES,
         NO,
         UNKNOWN
@@ -56,14 +56,14 @@ record MatchLine(List<Criterion> criteria) {
      *
      * @param subjects the value to match against the patterns of each criterion, by criterion name
      */
-    Result evaluate(Map<String, String> subjects, boolean finalPass) {
-        Result result = Result.YES;
+    MatchOutcome evaluate(Map<String, String> subjects, boolean finalPass) {
+        MatchOutcome result = MatchOutcome.YES;
         for (Criterion criterion : criteria) {
             Optional<Boolean> matched = evaluateCriterion(criterion, subjects, finalPass);
             if (matched.isEmpty()) {
-                result = Result.UNKNOWN;
+                result = MatchOutcome.UNKNOWN;
             } else if (matched.get() == criterion.negated()) {
-                return Result.NO;
+                return MatchOutcome.NO;
             }
         }
         return result;

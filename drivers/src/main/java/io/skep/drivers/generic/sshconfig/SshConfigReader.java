@@ -93,9 +93,9 @@ final class SshConfigReader {
                         .matchesHost(finalPass ? currentConfig().hostName() : destination.host());
                 unknownMatch = enclosingUnknownMatch;
             } else if (line.keyword().equals("match")) {
-                MatchLine.Result result = match(MatchLine.parse(line));
-                applies = result != MatchLine.Result.NO;
-                unknownMatch = result == MatchLine.Result.UNKNOWN ? Optional.of(line) : enclosingUnknownMatch;
+                MatchLine.MatchOutcome result = match(MatchLine.parse(line));
+                applies = result != MatchLine.MatchOutcome.NO;
+                unknownMatch = result == MatchLine.MatchOutcome.UNKNOWN ? Optional.of(line) : enclosingUnknownMatch;
             } else if (applies && line.keyword().equals("include")) {
                 for (String arg : line.args()) {
                     include(arg, line.location(), depth + 1, unknownMatch);
@@ -129,7 +129,7 @@ final class SshConfigReader {
         return new SshHostConfig(destination.host(), localUser, linesByKeyword);
     }
 
-    private MatchLine.Result match(MatchLine line) {
+    private MatchLine.MatchOutcome match(MatchLine line) {
         finalPassRequested |= line.requestsFinalPass();
         SshHostConfig config = currentConfig();
         Map<String, String> subjects = Map.of(
@@ -149,7 +149,7 @@ final class SshConfigReader {
      * run commands, so {@code Match exec} is acceptable only where its result changes nothing.
      */
     private void rejectIfEffective(SshConfigLine line, SshConfigLine match) {
-        String key = storageKey(line);
+        String key = lookupKey(line);
         if (RELEVANT_KEYWORDS.contains(key)
                 && (CUMULATIVE_KEYWORDS.contains(key) || !linesByKeyword.containsKey(key))) {
             throw new UserError(match.location() + ": skep does not evaluate Match " + String.join(" ", match.args())
@@ -177,7 +177,7 @@ final class SshConfigReader {
      * Returns the key under which a line is collected. ProxyJump and ProxyCommand share a key because the first one
      * excludes the other.
      */
-    private static String storageKey(SshConfigLine line) {
+    private static String lookupKey(SshConfigLine line) {
         return List.of("proxyjump", "proxycommand").contains(line.keyword()) ? "proxy" : line.keyword();
     }
 
@@ -189,7 +189,7 @@ final class SshConfigReader {
             throw new UserError(line.location() + ": skep does not support " + keyword
                     + ". Remove ssh_config and put the connection" + " settings in the driver block");
         }
-        List<SshConfigLine> lines = linesByKeyword.computeIfAbsent(storageKey(line), _ -> new ArrayList<>());
+        List<SshConfigLine> lines = linesByKeyword.computeIfAbsent(lookupKey(line), _ -> new ArrayList<>());
         if (lines.isEmpty() || CUMULATIVE_KEYWORDS.contains(keyword)) {
             lines.add(line);
         }

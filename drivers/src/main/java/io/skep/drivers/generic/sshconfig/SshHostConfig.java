@@ -20,12 +20,12 @@ public final class SshHostConfig {
 
     private final String host;
     private final LocalUser localUser;
-    private final Map<String, List<SshConfigLine>> lines;
+    private final Map<String, List<SshConfigLine>> linesByKeyword;
 
-    SshHostConfig(String host, LocalUser localUser, Map<String, List<SshConfigLine>> lines) {
+    SshHostConfig(String host, LocalUser localUser, Map<String, List<SshConfigLine>> linesByKeyword) {
         this.host = host;
         this.localUser = localUser;
-        this.lines = lines;
+        this.linesByKeyword = linesByKeyword;
     }
 
     /** Reads a file and its includes for a host, named as on ssh's command line. */
@@ -132,9 +132,9 @@ public final class SshHostConfig {
             return List.of(ProxyCommand.parseJump(line.get(), tokens()));
         }
         List<SshDestination> jumps = new ArrayList<>();
-        for (String each : line.get().firstArg().split(",", -1)) {
+        for (String hop : line.get().firstArg().split(",", -1)) {
             jumps.add(SshDestination.parse(
-                    TokenExpansion.expandTokens(each, tokens(), line.get().location()),
+                    TokenExpansion.expandTokens(hop, tokens(), line.get().location()),
                     line.get().location()));
         }
         return jumps;
@@ -181,11 +181,11 @@ public final class SshHostConfig {
     }
 
     private Optional<SshConfigLine> firstLine(String keyword) {
-        return lines.getOrDefault(keyword, List.of()).stream().findFirst();
+        return linesByKeyword.getOrDefault(keyword, List.of()).stream().findFirst();
     }
 
     private List<String> rawValues(String keyword) {
-        return lines.getOrDefault(keyword, List.of()).stream()
+        return linesByKeyword.getOrDefault(keyword, List.of()).stream()
                 .map(SshConfigLine::firstArg)
                 .filter(arg -> !arg.equals("none"))
                 .distinct()
@@ -193,7 +193,7 @@ public final class SshHostConfig {
     }
 
     private List<Path> paths(String keyword) {
-        return lines.getOrDefault(keyword, List.of()).stream()
+        return linesByKeyword.getOrDefault(keyword, List.of()).stream()
                 .filter(line -> !line.firstArg().equals("none"))
                 .map(line -> expandPath(line.firstArg(), line.location()))
                 .distinct()

@@ -117,12 +117,12 @@ final class GobTypes {
     }
 
     /** Returns the wire definition of a slice type. */
-    static Entries list(String name, int id, int element) {
+    static Entries sliceDefinition(String name, int id, int element) {
         return definition("SliceT", common(name, id).with("Elem", Values.number(element)));
     }
 
     /** Returns the wire definition of a map type with string keys. */
-    static Entries map(String name, int id, int element) {
+    static Entries mapDefinition(String name, int id, int element) {
         return definition(
                 "MapT", common(name, id).with("Key", Values.number(STRING)).with("Elem", Values.number(element)));
     }

@@ -49,12 +49,12 @@ public final class GobWriter {
 
     /** Defines a slice type and returns its ID. */
     public int defineSlice(String name, int element) throws IOException {
-        return define(GobTypes.list(name, nextTypeId, element));
+        return define(GobTypes.sliceDefinition(name, nextTypeId, element));
     }
 
     /** Defines a map type with string keys and returns its ID. */
     public int defineMap(String name, int element) throws IOException {
-        return define(GobTypes.map(name, nextTypeId, element));
+        return define(GobTypes.mapDefinition(name, nextTypeId, element));
     }
 
     /** Registers the name by which a {@link GobInterfaceValue} refers to a type. */

@@ -27,16 +27,18 @@ public final class HttpBackendType implements BackendType {
     }
 
     @Override
-    public RemoteBackend createBackend(BackendConfig config) {
-        URI address = config.address("address").orElseThrow();
+    public RemoteBackend createBackend(BackendContext context) {
+        URI address = context.address("address").orElseThrow();
         HttpSettings settings = new HttpSettings(
-                forWorkspace(address, address, config),
-                config.address("lock_address").map(lock -> forWorkspace(lock, address, config)),
-                config.attribute("lock_method", "LOCK"),
-                config.attribute("unlock_method", "UNLOCK"),
-                config.attribute("update_method", "POST"));
+                forWorkspace(address, address, context),
+                context.address("lock_address").map(lock -> forWorkspace(lock, address, context)),
+                context.attribute("lock_method", "LOCK"),
+                context.attribute("unlock_method", "UNLOCK"),
+                context.attribute("update_method", "POST"));
         return new HttpBackend(
-                settings, HttpSettings.authHeaders(config.environment()), JdkHttpTransport.forBackend(REQUEST_TIMEOUT));
+                settings,
+                HttpSettings.authHeaders(context.environment()),
+                JdkHttpTransport.forBackend(REQUEST_TIMEOUT));
     }
 
     /**
@@ -44,12 +46,12 @@ public final class HttpBackendType implements BackendType {
      * under the state document's path, as lock addresses often are, the name is appended to the document's part
      * instead: {@code /shop/lock} becomes {@code /shop-staging/lock}.
      */
-    private static URI forWorkspace(URI address, URI document, BackendConfig config) {
+    private static URI forWorkspace(URI address, URI document, BackendContext context) {
         String path = address.getRawPath();
         String documentPath = document.getRawPath();
         String workspacePath = path.startsWith(documentPath + "/") && !documentPath.isEmpty()
-                ? config.withWorkspaceSuffix(documentPath) + path.substring(documentPath.length())
-                : config.withWorkspaceSuffix(path);
+                ? context.withWorkspaceSuffix(documentPath) + path.substring(documentPath.length())
+                : context.withWorkspaceSuffix(path);
         String query = address.getRawQuery() == null ? "" : "?" + address.getRawQuery();
         return URI.create(address.getScheme() + "://" + address.getRawAuthority() + workspacePath + query);
     }

@@ -25,7 +25,7 @@ final class HttpLock {
     /**
      * The lock that this object requested and whose release the server has not confirmed. The server may still hold it.
      */
-    private Optional<ServerLock> outstanding = Optional.empty();
+    private Optional<ServerLock> unreleasedLock = Optional.empty();
 
     HttpLock(HttpSettings settings, Map<String, String> headers, HttpTransport transport) {
         this.settings = settings;
@@ -55,7 +55,7 @@ final class HttpLock {
                     + holder.get().id() + "`.");
         }
         try (Closeable _ = this::releaseOwn) {
-            return action.run(outstanding.orElseThrow().id());
+            return action.run(unreleasedLock.orElseThrow().id());
         }
     }
 
@@ -64,7 +64,7 @@ final class HttpLock {
      * does not release another process's lock.
      */
     void releaseLeftover() throws IOException {
-        if (outstanding.isPresent()) {
+        if (unreleasedLock.isPresent()) {
             holder();
         }
     }
@@ -94,11 +94,11 @@ final class HttpLock {
 
     /** Acquires the lock and returns empty, or returns the lock of the process that holds it. */
     private Optional<ServerLock> acquire() throws IOException {
-        boolean mayBeHeld = outstanding.isPresent();
-        ServerLock ownLock = outstanding.orElseGet(
+        boolean mayBeHeld = unreleasedLock.isPresent();
+        ServerLock ownLock = unreleasedLock.orElseGet(
                 () -> LockInfo.ofThisProcess(UUID.randomUUID().toString()));
         URI address = address();
-        outstanding = Optional.of(ownLock);
+        unreleasedLock = Optional.of(ownLock);
         HttpResponse<byte[]> response =
                 transport.send(settings.lockMethod(), address, jsonHeaders(), LockInfo.toBytes(ownLock));
         if (response.statusCode() == 200) {
@@ -114,13 +114,13 @@ final class HttpLock {
             releaseOwn();
             return acquire();
         }
-        outstanding = Optional.empty();
+        unreleasedLock = Optional.empty();
         return Optional.of(holder);
     }
 
     private void releaseOwn() throws IOException {
-        release(outstanding.orElseThrow());
-        outstanding = Optional.empty();
+        release(unreleasedLock.orElseThrow());
+        unreleasedLock = Optional.empty();
     }
 
     private URI address() {

@@ -58,11 +58,11 @@ final class LockInfo {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("host", process.machineName())
-                .put("machine", process.machine())
-                .put("boot", process.boot())
-                .put("pid_namespace", process.ids())
+                .put("machine", process.machineId())
+                .put("boot", process.bootId())
+                .put("pid_namespace", process.pidNamespace())
                 .put("pid", process.pid())
-                .put("started", process.started())
+                .put("started", process.startTimeMillis())
                 .toString();
     }
 

@@ -81,7 +81,7 @@ final class LayoutV1 {
     }
 
     /** Replaces the snapshot with {@link #UPGRADE_NOTICE}. The old files are preserved under the prefix {@code format-1.}. */
-    void retire() {
+    void archive() {
         if (readIfExists(snapshot)
                 .filter(bytes -> Arrays.equals(bytes, UPGRADE_NOTICE))
                 .isPresent()) {
@@ -109,8 +109,8 @@ final class LayoutV1 {
     private State replayJournal(State base) {
         Optional<byte[]> bytes = readIfExists(journal);
         StateBuilder builder = new StateBuilder(base);
-        List<JournalCodec.Line> lines = bytes.map(each -> codec.journal(base.lineage())
-                        .read(each, journal.toString())
+        List<JournalCodec.Line> lines = bytes.map(content -> codec.journal(base.lineage())
+                        .read(content, journal.toString())
                         .lines())
                 .orElse(List.of());
         for (JournalCodec.Line line : lines) {

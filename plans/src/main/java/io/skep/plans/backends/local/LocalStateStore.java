@@ -26,16 +26,16 @@ public final class LocalStateStore extends BackendStateStore {
 
     private final LayoutV1 legacyLayout;
 
-    public LocalStateStore(Path directory, ResourceTypes types, Pace pace) {
-        this(directory, types, pace, LEASE);
+    public LocalStateStore(Path directory, ResourceTypes types, Pace clock) {
+        this(directory, types, clock, LEASE);
     }
 
-    public LocalStateStore(Path directory, ResourceTypes types, Pace pace, Duration lease) {
-        this(directory, new StateCodec(types), pace, lease);
+    public LocalStateStore(Path directory, ResourceTypes types, Pace clock, Duration lease) {
+        this(directory, new StateCodec(types), clock, lease);
     }
 
-    public LocalStateStore(Path directory, StateCodec codec, Pace pace, Duration lease) {
-        super(new LocalBackend(directory.resolve("state")), codec, pace, GENERATIONS, lease);
+    public LocalStateStore(Path directory, StateCodec codec, Pace clock, Duration lease) {
+        super(new LocalBackend(directory.resolve("state")), codec, clock, GENERATIONS, lease);
         this.legacyLayout = new LayoutV1(directory, codec);
     }
 
@@ -52,21 +52,21 @@ public final class LocalStateStore extends BackendStateStore {
     @Override
     public State create(String topology, String lineage) {
         State state = super.create(topology, lineage);
-        legacyLayout.retire();
+        legacyLayout.archive();
         return state;
     }
 
     @Override
-    public Journal openJournal(State state, String topology, String plan) {
-        Journal journal = super.openJournal(state, topology, plan);
-        legacyLayout.retire();
+    public Journal openJournal(State state, String topology, String planChecksum) {
+        Journal journal = super.openJournal(state, topology, planChecksum);
+        legacyLayout.archive();
         return journal;
     }
 
     @Override
     public State supersede(State state) {
         State next = super.supersede(state);
-        legacyLayout.retire();
+        legacyLayout.archive();
         return next;
     }
 

@@ -22,9 +22,9 @@ public final class PostgresBackendType implements BackendType {
     }
 
     @Override
-    public RemoteBackend createBackend(BackendConfig config) {
+    public RemoteBackend createBackend(BackendContext context) {
         PostgresSettings settings =
-                new PostgresSettings(config.attribute("url"), config.attribute("schema", "skep"), config.key());
-        return new PostgresBackend(settings, config.environment());
+                new PostgresSettings(context.attribute("url"), context.attribute("schema", "skep"), context.key());
+        return new PostgresBackend(settings, context.environment());
     }
 }

@@ -28,7 +28,7 @@ final class PostgresSession {
     }
 
     @FunctionalInterface
-    interface Work<T> {
+    interface SqlAction<T> {
         T execute(Connection connection) throws SQLException;
     }
 
@@ -36,19 +36,19 @@ final class PostgresSession {
      * Runs the action and returns its result, creating the schema and the table if they are missing. A failure closes
      * the connection.
      */
-    <T> T execute(Work<T> work) throws IOException {
+    <T> T execute(SqlAction<T> action) throws IOException {
         lock.lock();
         try {
             Connection openConnection = connect();
             try {
-                return work.execute(openConnection);
-            } catch (SQLException missing) {
-                if (!UNDEFINED_TABLE.equals(missing.getSQLState())
-                        && !INVALID_SCHEMA_NAME.equals(missing.getSQLState())) {
-                    throw missing;
+                return action.execute(openConnection);
+            } catch (SQLException queryFailure) {
+                if (!UNDEFINED_TABLE.equals(queryFailure.getSQLState())
+                        && !INVALID_SCHEMA_NAME.equals(queryFailure.getSQLState())) {
+                    throw queryFailure;
                 }
                 createTable(openConnection);
-                return work.execute(openConnection);
+                return action.execute(openConnection);
             }
         } catch (SQLException e) {
             close();

@@ -21,7 +21,7 @@ public interface BackendType {
     Set<String> requiredAttributes();
 
     /** Creates the backend that a block describes, without connecting to it. */
-    RemoteBackend createBackend(BackendConfig config);
+    RemoteBackend createBackend(BackendContext context);
 
     /** Returns the number of state generations to retain in the backend. */
     default int retainedGenerations() {
@@ -35,21 +35,21 @@ public interface BackendType {
      * @param workspace the workspace's name, or {@code default}
      * @param home the user's home directory
      */
-    record BackendConfig(
+    record BackendContext(
             Map<String, String> attributes,
             String topology,
             String workspace,
             Map<String, String> environment,
             Path home,
-            Pace pace) {
-        public BackendConfig {
+            Pace clock) {
+        public BackendContext {
             attributes = Map.copyOf(attributes);
             environment = Map.copyOf(environment);
         }
 
         /** Returns a context for the given block, topology and workspace in the same environment. */
-        public BackendConfig withBlock(Map<String, String> block, String topologyName, String workspaceName) {
-            return new BackendConfig(block, topologyName, workspaceName, environment, home, pace);
+        public BackendContext withBlock(Map<String, String> block, String topologyName, String workspaceName) {
+            return new BackendContext(block, topologyName, workspaceName, environment, home, clock);
         }
 
         /**

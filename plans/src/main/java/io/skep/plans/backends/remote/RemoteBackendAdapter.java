@@ -37,11 +37,11 @@ public final class RemoteBackendAdapter implements Backend {
             RetryPolicy.ofAttempts(6, Duration.ofSeconds(1)).exponential();
 
     private final RemoteBackend remote;
-    private final Pace pace;
+    private final Pace clock;
 
-    public RemoteBackendAdapter(RemoteBackend remote, Pace pace) {
+    public RemoteBackendAdapter(RemoteBackend remote, Pace clock) {
         this.remote = remote;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class RemoteBackendAdapter implements Backend {
     }
 
     private <T> T retry(Uninterruptible.IoTask<T> request) throws IOException {
-        Backoff backoff = RETRY_POLICY.start(pace::now, pace::pause);
+        Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         try {
             while (true) {
                 try {

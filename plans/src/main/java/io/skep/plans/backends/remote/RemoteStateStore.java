@@ -30,12 +30,12 @@ public final class RemoteStateStore extends BackendStateStore {
     public RemoteStateStore(
             Backend backend,
             StateCodec codec,
-            Pace pace,
+            Pace clock,
             int generations,
             Path dataDirectory,
             String workspace,
             Supplier<WorkspaceRegistry> registry) {
-        super(backend, codec, pace, generations, LocalStateStore.LEASE);
+        super(backend, codec, clock, generations, LocalStateStore.LEASE);
         this.dataDirectory = dataDirectory;
         this.workspace = workspace;
         this.registry = registry;

@@ -34,14 +34,14 @@ public final class S3Backend implements RemoteBackend {
     private final S3Settings settings;
     private final SignatureV4 signer;
     private final HttpTransport transport;
-    private final Pace pace;
+    private final Pace clock;
     private boolean conditionalWritesChecked;
 
-    S3Backend(S3Settings settings, S3Credentials credentials, HttpTransport transport, Pace pace) {
+    S3Backend(S3Settings settings, S3Credentials credentials, HttpTransport transport, Pace clock) {
         this.settings = settings;
         this.signer = new SignatureV4(credentials, settings.region());
         this.transport = transport;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     @Override
@@ -178,7 +178,7 @@ public final class S3Backend implements RemoteBackend {
         TreeMap<String, String> signedHeaders = new TreeMap<>(headers);
         signedHeaders.put("host", address.getRawAuthority());
         Map<String, String> requestHeaders = new TreeMap<>(headers);
-        requestHeaders.putAll(signer.sign(method, path, query, signedHeaders, body, pace.now()));
+        requestHeaders.putAll(signer.sign(method, path, query, signedHeaders, body, clock.now()));
         String url = address.getScheme() + "://" + address.getRawAuthority() + path
                 + (query.isEmpty() ? "" : "?" + SignatureV4.canonicalQuery(query));
         return transport.send(method, URI.create(url), requestHeaders, body);

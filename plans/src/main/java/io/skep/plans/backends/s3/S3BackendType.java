@@ -28,19 +28,22 @@ public final class S3BackendType implements BackendType {
     }
 
     @Override
-    public RemoteBackend createBackend(BackendConfig config) {
-        String region = Optional.ofNullable(config.attributes().get("region"))
-                .or(() -> Optional.ofNullable(config.environment().get("AWS_REGION")))
-                .or(() -> Optional.ofNullable(config.environment().get("AWS_DEFAULT_REGION")))
+    public RemoteBackend createBackend(BackendContext context) {
+        String region = Optional.ofNullable(context.attributes().get("region"))
+                .or(() -> Optional.ofNullable(context.environment().get("AWS_REGION")))
+                .or(() -> Optional.ofNullable(context.environment().get("AWS_DEFAULT_REGION")))
                 .orElseThrow(
                         () -> new UserError("No region is set for the state bucket. Add one to the s3 block, such as"
                                 + " region = \"eu-west-1\", or set AWS_REGION."));
         S3Settings settings = new S3Settings(
-                config.attribute("bucket"), config.key().replaceAll("^/+|/+$", ""), region, config.address("endpoint"));
+                context.attribute("bucket"),
+                context.key().replaceAll("^/+|/+$", ""),
+                region,
+                context.address("endpoint"));
         return new S3Backend(
                 settings,
-                S3Credentials.find(config.environment(), config.home()),
+                S3Credentials.find(context.environment(), context.home()),
                 JdkHttpTransport.forBackend(REQUEST_TIMEOUT),
-                config.pace());
+                context.clock());
     }
 }

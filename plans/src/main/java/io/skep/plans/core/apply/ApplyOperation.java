@@ -9,7 +9,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
-import io.skep.plans.core.refresh.Refresher.Result;
+import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
@@ -65,7 +65,7 @@ public final class ApplyOperation {
         try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
-            Result refresh = refreshAsPlanned(stored, plan, staleCheck);
+            RefreshSnapshot refresh = refreshAsPlanned(stored, plan, staleCheck);
             State state = withUpdates(stored, plan.metadata().stateUpdates());
             staleCheck.checkSecrets(new DeferredValues(context.resolver(), refresh.outputs()::get));
             RefreshView view =
@@ -111,12 +111,13 @@ public final class ApplyOperation {
      * their deposed addresses only after the refresh, as during planning, because a service's observed state depends on
      * which of its networks are deposed.
      */
-    private Result refreshAsPlanned(State stored, Plan plan, StalePlanCheck staleCheck) throws InterruptedException {
+    private RefreshSnapshot refreshAsPlanned(State stored, Plan plan, StalePlanCheck staleCheck)
+            throws InterruptedException {
         List<JournalEntry.Moved> deposals = plan.deposals();
         List<JournalEntry> otherUpdates = new ArrayList<>(plan.metadata().stateUpdates());
         otherUpdates.removeAll(new HashSet<>(deposals));
         State state = withUpdates(stored, otherUpdates);
-        Result refresh = new Refresher(context).refresh(state, plan.desired(), plan.topology());
+        RefreshSnapshot refresh = new Refresher(context).refresh(state, plan.desired(), plan.topology());
         staleCheck.checkObservations(state, refresh.observed());
         deposals.forEach(move -> refresh.move(move.from(), move.to()));
         return refresh;
@@ -131,7 +132,7 @@ public final class ApplyOperation {
     private ApplyResult applyWithJournal(
             Plan plan,
             InitialState initial,
-            Result refresh,
+            RefreshSnapshot refresh,
             JournalEntries journalEntries,
             List<JournalEntry> refreshEntries,
             StoredJson json,
@@ -143,25 +144,25 @@ public final class ApplyOperation {
         if (!initialEntries.isEmpty()) {
             writer.append(initialEntries);
         }
-        PlanExecutor.Result result =
+        PlanExecutor.ExecutionResult result =
                 execute(plan, initial.afterUpdates(), refresh, journalEntries, writer, json, conditions);
         result.fatalError().ifPresent(cause -> {
             throw new JournalWriter.WriteException(cause);
         });
         closeJournal(journal, writer, result, journalEntries);
         List<ApplyResult.Failure> failures = new ArrayList<>(result.failed().stream()
-                .map(item -> new ApplyResult.Failure(
-                        item.step().id(),
-                        item.step().step().address(),
-                        item.step().step().title(),
-                        item.error(),
-                        item.convergenceOutcome(),
-                        item.shortage()))
+                .map(entry -> new ApplyResult.Failure(
+                        entry.step().id(),
+                        entry.step().step().address(),
+                        entry.step().step().title(),
+                        entry.error(),
+                        entry.convergenceOutcome(),
+                        entry.shortage()))
                 .toList());
         List<Diagnostic> warnings = new ArrayList<>();
         if (failures.isEmpty() && result.skipped().isEmpty()) {
             Set<Address> touched =
-                    plan.steps().stream().map(item -> item.step().address()).collect(Collectors.toSet());
+                    plan.steps().stream().map(entry -> entry.step().address()).collect(Collectors.toSet());
             failures.addAll(conditions.checkUntouched(touched));
             warnings.addAll(conditions.evaluateChecks());
         }
@@ -169,10 +170,10 @@ public final class ApplyOperation {
                 writer.state(), result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
     }
 
-    private PlanExecutor.Result execute(
+    private PlanExecutor.ExecutionResult execute(
             Plan plan,
             State state,
-            Result refresh,
+            RefreshSnapshot refresh,
             JournalEntries journalEntries,
             JournalWriter writer,
             StoredJson json,
@@ -203,7 +204,7 @@ public final class ApplyOperation {
     }
 
     private void closeJournal(
-            Journal journal, JournalWriter writer, PlanExecutor.Result result, JournalEntries journalEntries) {
+            Journal journal, JournalWriter writer, PlanExecutor.ExecutionResult result, JournalEntries journalEntries) {
         boolean complete = result.failed().isEmpty() && result.skipped().isEmpty();
         List<JournalEntry> finalEntries = new ArrayList<>();
         if (complete) {
@@ -215,7 +216,7 @@ public final class ApplyOperation {
         journal.close(writer.state());
     }
 
-    private boolean wasInterrupted(PlanExecutor.Result result) {
+    private boolean wasInterrupted(PlanExecutor.ExecutionResult result) {
         return stopSignal.requestCount() > 0 && !result.skipped().isEmpty();
     }
 }

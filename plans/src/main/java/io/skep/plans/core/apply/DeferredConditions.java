@@ -26,15 +26,15 @@ final class DeferredConditions {
 
     /** Throws {@link UserError} if a precondition of the resource fails. */
     void checkPreconditions(Address address) {
-        require("Precondition", metadata.conditions(address).preconditions());
+        failIfViolated("Precondition", metadata.conditions(address).preconditions());
     }
 
     /** Throws {@link UserError} if a postcondition of the resource fails. */
     void checkPostconditions(Address address) {
-        require("Postcondition", metadata.conditions(address).postconditions());
+        failIfViolated("Postcondition", metadata.conditions(address).postconditions());
     }
 
-    private void require(String conditionKind, List<Condition> conditions) {
+    private void failIfViolated(String conditionKind, List<Condition> conditions) {
         failedConditions(conditions).findFirst().ifPresent(condition -> {
             throw new UserError(conditionKind + " failed (" + condition.location() + "): " + condition.messageText());
         });

@@ -23,7 +23,7 @@ interface DelegatingApplyContext extends ApplyContext {
 
     @Override
     default void sleep(Duration duration) throws InterruptedException {
-        view().context().pace().pause(duration);
+        view().context().clock().pause(duration);
     }
 
     @Override

@@ -63,8 +63,8 @@ final class JournalEntries {
 
     /** Returns whether a step is the first of a create, of an update, or of the destroy half of a replacement. */
     boolean startsChange(PlannedStep step) {
-        boolean removed = step.status() == ResourceStatus.REMOVING && !(change(step) instanceof Change.Replace);
-        return firstStepIds.contains(step.id()) && !removed;
+        boolean isPlainDelete = step.status() == ResourceStatus.REMOVING && !(change(step) instanceof Change.Replace);
+        return firstStepIds.contains(step.id()) && !isPlainDelete;
     }
 
     /** Returns the intent to journal if the step is the first of a create, update or destroy. */

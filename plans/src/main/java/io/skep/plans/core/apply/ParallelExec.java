@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
 public record ParallelExec(HostAccess access, int parallelism) {
 
     /** The result on one host: an exit code, or the reason why there is none. */
-    public record Result(Address host, Optional<Integer> exitCode, String reason) {
+    public record ExecResult(Address host, Optional<Integer> exitCode, String failureReason) {
         public boolean isSuccess() {
             return exitCode.filter(status -> status == 0).isPresent();
         }
@@ -28,7 +28,7 @@ public record ParallelExec(HostAccess access, int parallelism) {
         /** Returns a short description, such as {@code exit code 3} or {@code no route to host}. */
         public String describe() {
             return exitCode.map(status -> status == 0 ? "done" : "exit code " + status)
-                    .orElse(reason);
+                    .orElse(failureReason);
         }
     }
 
@@ -38,9 +38,9 @@ public record ParallelExec(HostAccess access, int parallelism) {
     }
 
     /** Runs the command on all hosts and waits for it to finish. Returns the results, sorted by host. */
-    public List<Result> run(Collection<Address> hosts, Command command, OutputListener listener)
+    public List<ExecResult> run(Collection<Address> hosts, Command command, OutputListener listener)
             throws InterruptedException {
-        Map<Address, Result> results = new ConcurrentSkipListMap<>();
+        Map<Address, ExecResult> results = new ConcurrentSkipListMap<>();
         Semaphore permits = new Semaphore(parallelism);
         List<Thread> threads = new ArrayList<>();
         for (Address host : hosts) {
@@ -59,21 +59,21 @@ public record ParallelExec(HostAccess access, int parallelism) {
         return List.copyOf(results.values());
     }
 
-    private Result runOnHost(Address host, Command command, OutputListener listener) {
+    private ExecResult runOnHost(Address host, Command command, OutputListener listener) {
         try {
             int exitCode = access.connect(host)
                     .run(
                             command,
                             line -> listener.onLine(host, false, line),
                             line -> listener.onLine(host, true, line));
-            return new Result(host, Optional.of(exitCode), "");
+            return new ExecResult(host, Optional.of(exitCode), "");
         } catch (RemoteException e) {
-            return new Result(host, Optional.empty(), String.valueOf(e.getMessage()));
+            return new ExecResult(host, Optional.empty(), String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Result(host, Optional.empty(), "interrupted");
+            return new ExecResult(host, Optional.empty(), "interrupted");
         } catch (RuntimeException e) {
-            return new Result(host, Optional.empty(), "internal error in skep: " + e);
+            return new ExecResult(host, Optional.empty(), "internal error in skep: " + e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.core.apply.StepRunner.Outcome;
+import io.skep.plans.core.apply.StepRunner.StepOutcome;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
@@ -44,14 +44,14 @@ final class PlanExecutor {
     private final StepQueue ready;
     private final Set<Thread> running = new HashSet<>();
     private final List<String> completed = new ArrayList<>();
-    private final List<Outcome.Failed> failed = new ArrayList<>();
+    private final List<StepOutcome.Failed> failed = new ArrayList<>();
     private Optional<Throwable> fatalError = Optional.empty();
     private int handledStopRequests;
 
     /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
-    record Result(
+    record ExecutionResult(
             List<String> completed,
-            List<Outcome.Failed> failed,
+            List<StepOutcome.Failed> failed,
             List<String> skipped,
             Optional<Throwable> fatalError) {}
 
@@ -72,7 +72,7 @@ final class PlanExecutor {
     }
 
     /** Executes steps until none is running and none can start. */
-    Result run() {
+    ExecutionResult run() {
         stopSignal.onRequest(wakeups::release);
         boolean active = callLocked(this::start);
         while (active) {
@@ -95,14 +95,14 @@ final class PlanExecutor {
         return !running.isEmpty();
     }
 
-    private Result result() {
+    private ExecutionResult result() {
         Set<String> finishedIds = new HashSet<>(completed);
         failed.forEach(failure -> finishedIds.add(failure.step().id()));
         List<String> skipped = steps.stream()
                 .map(PlannedStep::id)
                 .filter(id -> !finishedIds.contains(id))
                 .toList();
-        return new Result(completed, failed, skipped, fatalError);
+        return new ExecutionResult(completed, failed, skipped, fatalError);
     }
 
     /**
@@ -145,7 +145,7 @@ final class PlanExecutor {
         try {
             Optional<PlannedStep> next = Optional.of(first);
             while (next.isPresent()) {
-                Outcome outcome = runStep(next.get());
+                StepOutcome outcome = runStep(next.get());
                 next = callLocked(() -> finishAndTakeNext(outcome));
             }
         } catch (RuntimeException | Error e) {
@@ -155,12 +155,12 @@ final class PlanExecutor {
         }
     }
 
-    private Outcome runStep(PlannedStep step) {
+    private StepOutcome runStep(PlannedStep step) {
         Thread.currentThread().setName(step.id());
         try {
             return runner.run(step);
         } catch (RuntimeException | Error e) {
-            return new Outcome.JournalFailed(step, e);
+            return new StepOutcome.JournalFailed(step, e);
         }
     }
 
@@ -168,7 +168,7 @@ final class PlanExecutor {
      * Records a step's outcome and returns this thread's next step. If there is none, the thread no longer counts as
      * running.
      */
-    private Optional<PlannedStep> finishAndTakeNext(Outcome outcome) {
+    private Optional<PlannedStep> finishAndTakeNext(StepOutcome outcome) {
         handleStopRequests();
         recordOutcome(outcome);
         Optional<PlannedStep> next = takeNext();
@@ -206,15 +206,15 @@ final class PlanExecutor {
         }
     }
 
-    private void recordOutcome(Outcome outcome) {
+    private void recordOutcome(StepOutcome outcome) {
         switch (outcome) {
-            case Outcome.Done finished -> {
+            case StepOutcome.Done finished -> {
                 completed.add(finished.step().id());
                 ready.markCompleted(finished.step());
             }
-            case Outcome.Failed failure -> failed.add(failure);
-            case Outcome.Interrupted _ -> {}
-            case Outcome.JournalFailed(PlannedStep _, Throwable cause) -> abort(cause);
+            case StepOutcome.Failed failure -> failed.add(failure);
+            case StepOutcome.Interrupted _ -> {}
+            case StepOutcome.JournalFailed(PlannedStep _, Throwable cause) -> abort(cause);
         }
         ready.release(outcome.step());
     }

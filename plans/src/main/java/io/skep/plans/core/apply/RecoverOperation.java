@@ -10,7 +10,7 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
-import io.skep.plans.core.refresh.Refresher.Result;
+import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.core.state.State;
@@ -73,13 +73,13 @@ public final class RecoverOperation {
         State initial = salvaged.filter(state -> !isPlaceholder(state, lineage, listed))
                 .orElseGet(() -> emptyState(topology, lineage.orElseGet(() -> inferLineage(listed))));
         State withListed = adoptListed(listed, initial);
-        Result refresh = new Refresher(context).refresh(withListed, topology.resources(), topology.name());
+        RefreshSnapshot refresh = new Refresher(context).refresh(withListed, topology.resources(), topology.name());
         RefreshView view =
                 new RefreshView(context, withListed.ownership(topology.name()), refresh.outputs(), refresh.observed());
         State withDesired = adoptObserved(refresh, topology, withListed, view);
-        State all = adoptListed(listOwned(view, true), withDesired);
+        State recovered = adoptListed(listOwned(view, true), withDesired);
         initial.resources().keySet().forEach(address -> reportIfMissing(address, observedState(refresh, address)));
-        return new RecoveryResult(all, adopted, findings);
+        return new RecoveryResult(recovered, adopted, findings);
     }
 
     /**
@@ -118,13 +118,13 @@ public final class RecoverOperation {
      * outputs that only the later refresh provides.
      */
     private List<OwnedResource> listOwned(RefreshView view, boolean reportFailures) throws InterruptedException {
-        List<OwnedResource> all = new ArrayList<>();
+        List<OwnedResource> owned = new ArrayList<>();
         for (ResourceType type : types) {
             try {
-                all.addAll(type.listOwned(view));
+                owned.addAll(type.listOwned(view));
             } catch (RemoteException | UserError e) {
                 if (e instanceof PartialListException partial) {
-                    all.addAll(partial.found());
+                    owned.addAll(partial.found());
                 }
                 if (reportFailures) {
                     findings.add("Cannot list all resources of type " + type.kind() + ", so there may be more: "
@@ -132,7 +132,7 @@ public final class RecoverOperation {
                 }
             }
         }
-        return all;
+        return owned;
     }
 
     private State adoptListed(List<OwnedResource> listed, State state) {
@@ -149,11 +149,11 @@ public final class RecoverOperation {
         return result;
     }
 
-    private static Observed observedState(Result refresh, Address address) {
+    private static Observed observedState(RefreshSnapshot refresh, Address address) {
         return refresh.observed().getOrDefault(address, new Observed.Unreachable("it was not refreshed"));
     }
 
-    private State adoptObserved(Result refresh, Topology topology, State state, RefreshView view) {
+    private State adoptObserved(RefreshSnapshot refresh, Topology topology, State state, RefreshView view) {
         State result = state;
         for (Resource desired : topology.resources().values()) {
             Address address = desired.address();

@@ -74,7 +74,7 @@ final class StalePlanCheck {
             ResourceState assumed =
                     plan.metadata().refreshSkipped() ? state.resources().get(address) : null;
             boolean unchanged = assumed == null
-                    ? matches(address, fingerprint, maskedObservation(address, state, observed))
+                    ? matchesFingerprint(address, fingerprint, maskedObservation(address, state, observed))
                     : matchesStored(assumed, maskedObservation(address, state, observed));
             if (!unchanged) {
                 changed.add(address.toString());
@@ -92,7 +92,7 @@ final class StalePlanCheck {
      * Returns whether an observation has the planned fingerprint. Earlier releases computed a host's fingerprint with
      * absolute paths in its outputs, so that form is accepted too.
      */
-    private boolean matches(Address address, String fingerprint, Observed observed) {
+    private boolean matchesFingerprint(Address address, String fingerprint, Observed observed) {
         return fingerprint.equals(ObservedFingerprint.of(observed, digests))
                 || (address.kind().equals("host")
                         && observed instanceof Observed.Present(Entries values, Entries outputs)

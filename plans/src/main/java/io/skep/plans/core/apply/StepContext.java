@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshView;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
-/** The {@link ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
+/** The {@link io.skep.plans.apply.ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
 record StepContext(RefreshView view, Redactor redactor, String plannedStepId, Step step, Supplier<String> detachedId)
         implements DelegatingApplyContext {
 

@@ -47,7 +47,7 @@ final class StepQueue {
         while (!candidates.isEmpty()) {
             int index = candidates.remove();
             Address target = target(index);
-            PriorityQueue<Integer> queue = queue(target);
+            PriorityQueue<Integer> queue = readyStepsFor(target);
             if (!busyTargets.contains(target) && !queue.isEmpty() && queue.peek() == index) {
                 queue.remove();
                 busyTargets.add(target);
@@ -61,7 +61,7 @@ final class StepQueue {
     void release(PlannedStep step) {
         Address target = step.step().target();
         busyTargets.remove(target);
-        PriorityQueue<Integer> queue = queue(target);
+        PriorityQueue<Integer> queue = readyStepsFor(target);
         if (!queue.isEmpty()) {
             candidates.add(queue.peek());
         }
@@ -78,7 +78,7 @@ final class StepQueue {
     }
 
     private void offer(int index) {
-        queue(target(index)).add(index);
+        readyStepsFor(target(index)).add(index);
         candidates.add(index);
     }
 
@@ -86,7 +86,7 @@ final class StepQueue {
         return steps.get(index).step().target();
     }
 
-    private PriorityQueue<Integer> queue(Address target) {
+    private PriorityQueue<Integer> readyStepsFor(Address target) {
         return readyByTarget.computeIfAbsent(target, _ -> new PriorityQueue<>());
     }
 }

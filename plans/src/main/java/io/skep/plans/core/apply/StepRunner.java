@@ -49,10 +49,10 @@ final class StepRunner {
     private final Collection<Resource> desiredResources;
 
     /** The outcome of a step. */
-    sealed interface Outcome {
+    sealed interface StepOutcome {
         PlannedStep step();
 
-        record Done(PlannedStep step) implements Outcome {}
+        record Done(PlannedStep step) implements StepOutcome {}
 
         /**
          * The step failed.
@@ -65,13 +65,13 @@ final class StepRunner {
                 String error,
                 Optional<String> convergenceOutcome,
                 Optional<CapacityShortage> shortage)
-                implements Outcome {}
+                implements StepOutcome {}
 
         /** The step was interrupted and may or may not have taken effect. */
-        record Interrupted(PlannedStep step) implements Outcome {}
+        record Interrupted(PlannedStep step) implements StepOutcome {}
 
         /** Writing the journal failed, so no further step may run. */
-        record JournalFailed(PlannedStep step, Throwable cause) implements Outcome {}
+        record JournalFailed(PlannedStep step, Throwable cause) implements StepOutcome {}
     }
 
     StepRunner(
@@ -91,8 +91,8 @@ final class StepRunner {
         this.json = json;
     }
 
-    Outcome run(PlannedStep planned) {
-        Instant start = view.context().pace().now();
+    StepOutcome run(PlannedStep planned) {
+        Instant start = view.context().clock().now();
         try {
             if (journalEntries.startsChange(planned)) {
                 conditions.checkPreconditions(planned.step().address());
@@ -103,11 +103,11 @@ final class StepRunner {
             if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
                 conditions.checkPostconditions(planned.step().address());
             }
-            return new Outcome.Done(planned);
+            return new StepOutcome.Done(planned);
         } catch (InterruptedException e) {
-            return new Outcome.Interrupted(planned);
+            return new StepOutcome.Interrupted(planned);
         } catch (JournalWriter.WriteException journalFailure) {
-            return new Outcome.JournalFailed(planned, causeOf(journalFailure));
+            return new StepOutcome.JournalFailed(planned, causeOf(journalFailure));
         } catch (RemoteException e) {
             return e.open()
                     ? failWithoutJournaling(planned, start, e)
@@ -148,8 +148,8 @@ final class StepRunner {
 
     private Entries runWithRetries(PlannedStep planned) throws RemoteException, InterruptedException {
         StepContext context = new StepContext(view, redactor, planned.id(), planned.step(), () -> detachedId(planned));
-        Pace pace = view.context().pace();
-        Backoff backoff = RETRY_POLICY.start(pace::now, pace::pause);
+        Pace clock = view.context().clock();
+        Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         while (true) {
             try {
                 return planned.step().isInterruptible()
@@ -199,13 +199,13 @@ final class StepRunner {
         }
     }
 
-    private Outcome recordFailure(PlannedStep planned, String reason, Instant start, Exception cause) {
+    private StepOutcome recordFailure(PlannedStep planned, String reason, Instant start, Exception cause) {
         String error = redactor.redact(reason);
         try {
             journal.append(
                     List.of(new JournalEntry.Failed(planned.id(), planned.step().address(), error)));
         } catch (JournalWriter.WriteException journalFailure) {
-            return new Outcome.JournalFailed(planned, causeOf(journalFailure));
+            return new StepOutcome.JournalFailed(planned, causeOf(journalFailure));
         }
         return reportFailure(planned, error, start, cause);
     }
@@ -214,13 +214,13 @@ final class StepRunner {
      * Reports a failure without journaling it. As after a crash, the journal then shows the step as started, and the
      * next apply resumes it.
      */
-    private Outcome failWithoutJournaling(PlannedStep planned, Instant start, RemoteException cause) {
+    private StepOutcome failWithoutJournaling(PlannedStep planned, Instant start, RemoteException cause) {
         return reportFailure(planned, redactor.redact(FailureMessage.of(cause)), start, cause);
     }
 
-    private Outcome reportFailure(PlannedStep planned, String error, Instant start, Exception cause) {
+    private StepOutcome reportFailure(PlannedStep planned, String error, Instant start, Exception cause) {
         emit(new Event.StepFailed(planned.id(), planned.step(), error, elapsedSince(start)));
-        return new Outcome.Failed(
+        return new StepOutcome.Failed(
                 planned,
                 error,
                 cause instanceof ConvergenceException notConverged
@@ -236,17 +236,17 @@ final class StepRunner {
      * connection, and changes when the step is started over.
      */
     private String detachedId(PlannedStep planned) {
-        long since = journal.resourceState(planned.step().address())
+        long pendingSerial = journal.resourceState(planned.step().address())
                 .map(ResourceState::pendingSerial)
                 .orElse(0L);
         String stepType = view.context().types().nameOf(planned.step()).orElse("note");
-        String identity = since + "\n" + view.ownership().lineage() + "\n" + json.toJson(planned.step());
+        String identity = pendingSerial + "\n" + view.ownership().lineage() + "\n" + json.toJson(planned.step());
         String digest = Sha256.hex(identity.getBytes(StandardCharsets.UTF_8)).substring(0, ID_LENGTH);
         return stepType + "-" + digest;
     }
 
     private Duration elapsedSince(Instant start) {
-        return Duration.between(start, view.context().pace().now());
+        return Duration.between(start, view.context().clock().now());
     }
 
     private void emit(Event event) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Immutable. An address without a key applies to all instances of its block.
  *
  * @param lifecycles the lifecycle of each resource that has one
- * @param outputs the preconditions of outputs, each named after its output
+ * @param outputPreconditions the preconditions of outputs, each named after its output
  * @param imports the imports by target address
  */
 public record Directives(
@@ -23,7 +23,7 @@ public record Directives(
         List<Removal> removals,
         SortedMap<Address, Import> imports,
         List<Check> checks,
-        List<Check> outputs) {
+        List<Check> outputPreconditions) {
 
     /** The directives of a topology that declares none. */
     public static final Directives NONE =
@@ -35,7 +35,7 @@ public record Directives(
         removals = List.copyOf(removals);
         imports = Collections.unmodifiableSortedMap(new TreeMap<>(imports));
         checks = List.copyOf(checks);
-        outputs = List.copyOf(outputs);
+        outputPreconditions = List.copyOf(outputPreconditions);
     }
 
     /**
@@ -70,6 +70,7 @@ public record Directives(
 
     /** Returns a copy in which the given import is the only one. */
     public Directives withOnlyImport(Address address, Import onlyImport) {
-        return new Directives(lifecycles, moves, removals, new TreeMap<>(Map.of(address, onlyImport)), checks, outputs);
+        return new Directives(
+                lifecycles, moves, removals, new TreeMap<>(Map.of(address, onlyImport)), checks, outputPreconditions);
     }
 }

@@ -15,12 +15,12 @@ import java.util.TreeMap;
  * @param name the topology's name without the workspace suffix
  */
 public record StateSettings(
-        String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption, Name name) {
+        String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption, BareName name) {
     public static final String DEFAULT_WORKSPACE = "default";
 
     /** Creates the settings of a topology that declares its name. */
     public StateSettings(String topology, String workspace, Optional<BackendConfig> backend, Encryption encryption) {
-        this(topology, workspace, backend, encryption, new Name(withoutSuffix(topology, workspace), true));
+        this(topology, workspace, backend, encryption, new BareName(withoutSuffix(topology, workspace), true));
     }
 
     /**
@@ -28,10 +28,10 @@ public record StateSettings(
      *
      * @param declared false if the topology has no {@code skep { name }} and is named after its directory
      */
-    public record Name(String text, boolean declared) {}
+    public record BareName(String text, boolean declared) {}
 
     /** Returns these settings for a topology with the given name. */
-    public StateSettings withName(Name newName) {
+    public StateSettings withName(BareName newName) {
         return new StateSettings(nameInWorkspace(newName.text(), workspace), workspace, backend, encryption, newName);
     }
 
@@ -77,7 +77,7 @@ public record StateSettings(
      * @param fallbacks additional keys for decrypting data that was encrypted earlier
      * @param enforced whether a missing key is an error
      */
-    public record Encryption(Optional<Key> key, List<Key> fallbacks, boolean enforced) {
+    public record Encryption(Optional<KeySource> key, List<KeySource> fallbacks, boolean enforced) {
         /** The settings that apply without an {@code encryption} block. */
         public static final Encryption NONE = new Encryption(Optional.empty(), List.of(), false);
 
@@ -87,10 +87,10 @@ public record StateSettings(
     }
 
     /** The source of an encryption key. */
-    public sealed interface Key {
+    public sealed interface KeySource {
 
         /** A passphrase taken from a sensitive variable. */
-        record Passphrase(String text) implements Key {
+        record Passphrase(String text) implements KeySource {
             /** Omits the passphrase, so that it cannot leak into messages. */
             @Override
             public String toString() {
@@ -99,10 +99,10 @@ public record StateSettings(
         }
 
         /** A file that contains the passphrase. The path is relative to the topology's directory. */
-        record PassphraseFile(String file) implements Key {}
+        record PassphraseFile(String file) implements KeySource {}
 
         /** A program that supplies the key, with its arguments. It runs in the topology's directory. */
-        record Program(List<String> command) implements Key {
+        record Program(List<String> command) implements KeySource {
             public Program {
                 command = List.copyOf(command);
             }

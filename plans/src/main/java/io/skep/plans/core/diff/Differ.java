@@ -41,21 +41,21 @@ public final class Differ {
      */
     public List<Difference> differences(Schema schema, Entries desired, Entries stored, Entries observed) {
         List<Difference> differences = new ArrayList<>();
-        diffAttributes("", schema, new Sides(desired, stored, observed), false, differences);
+        diffAttributes("", schema, new ComparedValues(desired, stored, observed), false, differences);
         return differences;
     }
 
     /** The desired, stored and observed values at one path. */
-    private record Sides(Value desired, Value stored, Value observed) {
-        Sides at(String key) {
-            return new Sides(
+    private record ComparedValues(Value desired, Value stored, Value observed) {
+        ComparedValues at(String key) {
+            return new ComparedValues(
                     asEntries(desired).get(key),
                     asEntries(stored).get(key),
                     asEntries(observed).get(key));
         }
 
-        Sides at(int index) {
-            return new Sides(item(desired, index), item(stored, index), item(observed, index));
+        ComparedValues at(int index) {
+            return new ComparedValues(item(desired, index), item(stored, index), item(observed, index));
         }
 
         /** Returns the keys that skep manages now or managed before. */
@@ -73,13 +73,18 @@ public final class Differ {
     }
 
     private void diffAttributes(
-            String path, Schema schema, Sides sides, boolean forcesReplacement, List<Difference> differences) {
-        for (String key : sides.managedKeys()) {
+            String path,
+            Schema schema,
+            ComparedValues values,
+            boolean forcesReplacement,
+            List<Difference> differences) {
+        for (String key : values.managedKeys()) {
             String childPath = path.isEmpty() ? key : path + "." + key;
             schema.block(key)
                     .ifPresentOrElse(
-                            block -> diffBlock(childPath, block, sides.at(key), forcesReplacement, differences),
-                            () -> diffAttribute(childPath, schema, key, sides.at(key), forcesReplacement, differences));
+                            block -> diffBlock(childPath, block, values.at(key), forcesReplacement, differences),
+                            () -> diffAttribute(
+                                    childPath, schema, key, values.at(key), forcesReplacement, differences));
         }
     }
 
@@ -87,57 +92,58 @@ public final class Differ {
             String path,
             Schema schema,
             String key,
-            Sides sides,
+            ComparedValues values,
             boolean forcesReplacement,
             List<Difference> differences) {
         schema.attribute(key)
                 .ifPresentOrElse(
                         attribute -> diffValue(
-                                path, attribute.type(), sides, forcesReplacement || attribute.replaces(), differences),
-                        () -> diffValue(path, new Type.Anything(), sides, forcesReplacement, differences));
+                                path, attribute.type(), values, forcesReplacement || attribute.replaces(), differences),
+                        () -> diffValue(path, new Type.Anything(), values, forcesReplacement, differences));
     }
 
     private void diffBlock(
-            String path, Nested block, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+            String path, Nested block, ComparedValues values, boolean forcesReplacement, List<Difference> differences) {
         if (!block.labelled().isEmpty()) {
-            for (String label : sides.managedKeys()) {
+            for (String label : values.managedKeys()) {
                 Schema inner = block.labelled().schema(label).orElse(Schema.EMPTY);
-                diffAttributes(path + "." + label, inner, sides.at(label), forcesReplacement, differences);
+                diffAttributes(path + "." + label, inner, values.at(label), forcesReplacement, differences);
             }
         } else if (!block.repeated()) {
-            diffAttributes(path, block.schema(), sides, forcesReplacement, differences);
-        } else if (size(sides.desired) == size(sides.observed)) {
-            for (int index = 0; index < size(sides.desired); index++) {
+            diffAttributes(path, block.schema(), values, forcesReplacement, differences);
+        } else if (size(values.desired) == size(values.observed)) {
+            for (int index = 0; index < size(values.desired); index++) {
                 diffAttributes(
-                        path + "[" + index + "]", block.schema(), sides.at(index), forcesReplacement, differences);
+                        path + "[" + index + "]", block.schema(), values.at(index), forcesReplacement, differences);
             }
-        } else if (!(sides.desired instanceof Nothing) || !isAbsent(sides.stored)) {
+        } else if (!(values.desired instanceof Nothing) || !isAbsent(values.stored)) {
             List<Attribute> inner = block.schema().attributes();
             boolean allForceReplacement = !inner.isEmpty() && inner.stream().allMatch(Attribute::replaces);
-            differences.add(difference(path, sides, forcesReplacement || allForceReplacement));
+            differences.add(difference(path, values, forcesReplacement || allForceReplacement));
         }
     }
 
     private void diffValue(
-            String path, Type type, Sides sides, boolean forcesReplacement, List<Difference> differences) {
-        if (sides.desired instanceof Nothing && isAbsent(sides.stored)) {
+            String path, Type type, ComparedValues values, boolean forcesReplacement, List<Difference> differences) {
+        if (values.desired instanceof Nothing && isAbsent(values.stored)) {
             return;
         }
         boolean expectsMap =
-                sides.desired instanceof Entries || (isAbsent(sides.desired) && sides.stored instanceof Entries);
-        if (expectsMap && (sides.observed instanceof Entries || isAbsent(sides.observed))) {
-            diffMap(path, type, sides, forcesReplacement, differences);
-        } else if (!equality.areEqual(type, sides.desired, sides.observed)) {
-            differences.add(difference(path, sides, forcesReplacement));
+                values.desired instanceof Entries || (isAbsent(values.desired) && values.stored instanceof Entries);
+        if (expectsMap && (values.observed instanceof Entries || isAbsent(values.observed))) {
+            diffMap(path, type, values, forcesReplacement, differences);
+        } else if (!equality.areEqual(type, values.desired, values.observed)) {
+            differences.add(difference(path, values, forcesReplacement));
         }
     }
 
-    private void diffMap(String path, Type type, Sides sides, boolean forcesReplacement, List<Difference> differences) {
+    private void diffMap(
+            String path, Type type, ComparedValues values, boolean forcesReplacement, List<Difference> differences) {
         boolean shared = type instanceof Type.MapOf(var _, boolean allowsOtherKeys) && allowsOtherKeys;
         Type element = type instanceof Type.MapOf(Type child, var _) ? child : new Type.Anything();
-        for (String key : shared ? sides.managedKeys() : sides.allKeys()) {
+        for (String key : shared ? values.managedKeys() : values.allKeys()) {
             String child = path + "[\"" + key + "\"]";
-            Sides entry = sides.at(key);
+            ComparedValues entry = values.at(key);
             if (isAbsent(entry.desired) && !isAbsent(entry.observed)) {
                 differences.add(difference(child, entry, forcesReplacement));
             } else {
@@ -146,9 +152,9 @@ public final class Differ {
         }
     }
 
-    private static Difference difference(String path, Sides sides, boolean forcesReplacement) {
-        Value before = SecretMasking.mask(sides.observed, sides.desired, sides.stored);
-        return new Difference(path, before, sides.desired, forcesReplacement);
+    private static Difference difference(String path, ComparedValues values, boolean forcesReplacement) {
+        Value before = SecretMasking.mask(values.observed, values.desired, values.stored);
+        return new Difference(path, before, values.desired, forcesReplacement);
     }
 
     /** Returns whether a value is null or an empty collection. */

@@ -33,10 +33,10 @@ public final class Drift {
     }
 
     /** Reverses a difference, so that it leads from the stored value to the observed one. */
-    private static Difference reverse(Difference correction) {
-        Value stored = correction.after();
-        Value observed = correction.before();
-        return new Difference(correction.path(), stored, observed, false);
+    private static Difference reverse(Difference difference) {
+        Value stored = difference.after();
+        Value observed = difference.before();
+        return new Difference(difference.path(), stored, observed, false);
     }
 
     private static List<Change> detectForResource(PlanInputs inputs, ResourceState stored) {

@@ -49,10 +49,10 @@ public record PlanInputs(
     /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */
     public Address nextDeposedAddress(Address address) {
         int number = 1;
-        while (state.resources().containsKey(address.former(number))) {
+        while (state.resources().containsKey(address.deposed(number))) {
             number++;
         }
-        return address.former(number);
+        return address.deposed(number);
     }
 
     /** Returns the observed state of a resource, with secrets masked. */

@@ -73,7 +73,8 @@ public final class EncryptedLines {
         return lines.toByteArray();
     }
 
-    private static String decryptLine(EncryptionEnvelope envelope, long number, String line, String name, boolean strict) {
+    private static String decryptLine(
+            EncryptionEnvelope envelope, long number, String line, String name, boolean strict) {
         try {
             return envelope.decrypt(number, line, name);
         } catch (UserError e) {

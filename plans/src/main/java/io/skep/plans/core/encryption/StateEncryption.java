@@ -92,7 +92,8 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         }
         for (KeySource source : sources) {
             Optional<SecretKey> wrapping = wrappingKey(source, fields.path("key"), file);
-            Optional<byte[]> dataKey = wrapping.flatMap(each -> AesGcm.decrypt(each, wrappedDataKey, associatedData));
+            Optional<byte[]> dataKey =
+                    wrapping.flatMap(candidate -> AesGcm.decrypt(candidate, wrappedDataKey, associatedData));
             if (dataKey.isPresent()) {
                 return new EncryptionEnvelope(header, context, AesGcm.key(dataKey.get()));
             }

@@ -51,7 +51,7 @@ public record KeyDirectory(Path path) {
         Path file = path.resolve(name);
         if (isKeyFile(name)) {
             readIfExists(file).ifPresent(content -> files.put(name, content));
-        } else if (name.chars().filter(each -> each == '/').count() < 2 && Files.isDirectory(file)) {
+        } else if (name.chars().filter(character -> character == '/').count() < 2 && Files.isDirectory(file)) {
             listChildren(file).forEach(child -> collect(name + "/" + child.getFileName(), files));
         }
     }

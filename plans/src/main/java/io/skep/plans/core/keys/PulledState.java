@@ -37,7 +37,9 @@ public record PulledState(String snapshot, Optional<String> keys) {
 
     /** Renders the document as JSON. */
     public String text() {
-        return keys.map(each -> json().toPrettyJson(((ObjectNode) json().parse(snapshot)).put(KEYS_FIELD, each)) + "\n")
+        return keys.map(encryptedKeys ->
+                        json().toPrettyJson(((ObjectNode) json().parse(snapshot)).put(KEYS_FIELD, encryptedKeys))
+                                + "\n")
                 .orElse(snapshot);
     }
 

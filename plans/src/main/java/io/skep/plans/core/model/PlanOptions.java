@@ -47,8 +47,8 @@ public record PlanOptions(
     }
 
     /** Creates the options of a plan that is limited to the given targets. */
-    public PlanOptions(List<String> targets, boolean destroy, boolean giveUp) {
-        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.USUAL, giveUp, true);
+    public PlanOptions(List<String> targets, boolean destroy, boolean forgetUnreachable) {
+        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.USUAL, forgetUnreachable, true);
     }
 
     /** Returns the options of a plan of all resources in the given mode. */

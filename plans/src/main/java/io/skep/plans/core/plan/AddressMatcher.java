@@ -26,7 +26,7 @@ final class AddressMatcher {
             Pattern pattern = compile(text);
             boolean matched = false;
             for (Address address : candidates) {
-                if (matches(pattern, address) || address.isBelow(text)) {
+                if (matches(pattern, address) || address.isInModule(text)) {
                     found.add(address);
                     matched = true;
                 }
@@ -46,7 +46,7 @@ final class AddressMatcher {
     private static boolean matches(Pattern pattern, Address address) {
         return pattern.matcher(address.toString()).matches()
                 || pattern.matcher(address.block().toString()).matches()
-                || (address.isFormer() && matches(pattern, address.current()));
+                || (address.isDeposed() && matches(pattern, address.withoutDeposedSuffix()));
     }
 
     private static Pattern compile(String text) {

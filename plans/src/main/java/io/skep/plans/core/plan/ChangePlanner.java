@@ -125,7 +125,7 @@ final class ChangePlanner {
                 }
                 yield new Change.Create(address, spec, false);
             }
-            case Observed.Unreachable(String reason) -> handleUnreachable(address, spec, reason, resource);
+            case Observed.Unreachable(String reason) -> planUnreachable(address, spec, reason, resource);
             case Observed.Foreign(String reason) -> {
                 diagnostics.put(
                         address,
@@ -241,7 +241,7 @@ final class ChangePlanner {
         return new Difference("needs", new Text(dependency.toString()), new Text(dependency + " (replaced)"), true);
     }
 
-    private Change handleUnreachable(Address address, Entries spec, String reason, Resource resource) {
+    private Change planUnreachable(Address address, Entries spec, String reason, Resource resource) {
         boolean dependencyChanges = resource.dependencies().stream()
                 .anyMatch(dependency -> unrefreshed.contains(dependency)
                         || !(changes.getOrDefault(dependency, new Change.NoOp(dependency)) instanceof Change.NoOp));
@@ -296,29 +296,29 @@ final class ChangePlanner {
 
     private Change planRemoval(Address address, ResourceState stored) {
         Optional<Directives.Removal> removal = inputs.directives().removals().stream()
-                .filter(candidate -> !candidate.destroy() && candidate.from().covers(address))
+                .filter(candidate -> !candidate.destroy() && candidate.from().includes(address))
                 .findFirst();
         if (removal.isPresent() && !inputs.options().isDestroy()) {
             return new Change.Forget(
                     address, "a removed block at " + removal.get().location() + " has destroy = false");
         }
-        if (address.isFormer()) {
+        if (address.isDeposed()) {
             return planDeposed(address, stored);
         }
-        String reason =
+        String deleteReason =
                 inputs.options().isDestroy() ? "all resources are being destroyed" : "it is no longer in the topology";
         return switch (inputs.observed(address)) {
-            case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, reason);
+            case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, deleteReason);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String why) ->
-                new Change.Forget(address, "its name now belongs to another resource: " + why);
-            case Observed.Unreachable(String why) ->
+            case Observed.Foreign(String cause) ->
+                new Change.Forget(address, "its name now belongs to another resource: " + cause);
+            case Observed.Unreachable(String cause) ->
                 inputs.options().forgetUnreachable()
-                        ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + why)
+                        ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause)
                         : new Change.Delete(
                                 address,
                                 stored.spec(),
-                                reason + "; it is currently unreachable: " + why
+                                deleteReason + "; it is currently unreachable: " + cause
                                         + " (use -forget-unreachable to remove it from the state without destroying it)");
         };
     }

@@ -41,7 +41,7 @@ final class DefaultPlanContext implements PlanContext {
     }
 
     private SortedSet<Address> computeDesiredAddresses(String kind) {
-        TreeSet<Address> all = new TreeSet<>(addresses.subSet(Address.before(kind), Address.behind(kind)));
+        TreeSet<Address> all = new TreeSet<>(addresses.subSet(Address.lowerBound(kind), Address.upperBound(kind)));
         all.removeIf(address -> !existsAfterApply(address));
         return Collections.unmodifiableSortedSet(all);
     }

@@ -98,7 +98,7 @@ final class DefaultStepGraph implements StepGraph {
     }
 
     /** Returns the IDs of a step's direct predecessors. */
-    SortedSet<String> predecessorsOf(Node node) {
+    SortedSet<String> predecessorIds(Node node) {
         TreeSet<String> ids = new TreeSet<>();
         predecessors
                 .get(indexOf(node))

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> diagnostics) {
 
     static MovedResources of(Topology topology, State state, ResourceTypes types) {
-        return new Resolver(topology, state, types).resolve();
+        return new MoveResolver(topology, state, types).resolve();
     }
 
-    private static final class Resolver {
+    private static final class MoveResolver {
         private final Topology topology;
         private final State state;
         private final ResourceTypes types;
@@ -45,7 +45,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
 
         private final List<Diagnostic> diagnostics = new ArrayList<>();
 
-        Resolver(Topology topology, State state, ResourceTypes types) {
+        MoveResolver(Topology topology, State state, ResourceTypes types) {
             this.topology = topology;
             this.state = state;
             this.types = types;
@@ -61,7 +61,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             for (Move move : topology.directives().moves()) {
                 checkUnique(bySource.put(move.from(), move), move, "move " + move.from(), "from");
                 checkUnique(byDestination.put(move.to(), move), move, "move a resource to " + move.to(), "to");
-                if (renamesParts(move)) {
+                if (renamesCompositeBlock(move)) {
                     addError(
                             "Cannot move resource",
                             move.from() + " (" + move.location()
@@ -99,9 +99,9 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private void restoreDeposed(StateBuilder builder, List<JournalEntry> entries) {
             for (ResourceState stored : state.resources().values()) {
                 Address deposed = stored.address();
-                Address current = deposed.current();
+                Address current = deposed.withoutDeposedSuffix();
                 Resource desired = topology.resources().get(current);
-                if (!deposed.isFormer() || desired == null || !hasSameName(stored, desired)) {
+                if (!deposed.isDeposed() || desired == null || !hasSameName(stored, desired)) {
                     continue;
                 }
                 builder.resource(current)
@@ -121,10 +121,10 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
 
         private static Address nextDeposedAddress(StateBuilder builder, Address current) {
             int number = 1;
-            while (builder.resource(current.former(number)).isPresent()) {
+            while (builder.resource(current.deposed(number)).isPresent()) {
                 number++;
             }
-            return current.former(number);
+            return current.deposed(number);
         }
 
         private void move(StateBuilder builder, List<JournalEntry> entries, Address from, Address to) {
@@ -137,17 +137,18 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
          * Returns whether the move renames a block that only generates other resources, such as a stack. Such a block
          * has no state entry to move.
          */
-        private boolean renamesParts(Move move) {
+        private boolean renamesCompositeBlock(Move move) {
             return !move.from().isModule()
                     && types.find(move.from().kind()).isEmpty()
-                    && !move.from().plainName().equals(move.to().plainName());
+                    && !move.from().dashedName().equals(move.to().dashedName());
         }
 
         private boolean isStillDeclared(Move move) {
             if (move.from().isModule()) {
                 return topology.resources().keySet().stream()
-                        .anyMatch(candidate ->
-                                candidate.moved(move.from(), move.to()).isPresent());
+                        .anyMatch(candidate -> candidate
+                                .afterModuleMove(move.from(), move.to())
+                                .isPresent());
             }
             boolean sameBlock = move.to().block().equals(move.from().block());
             return topology.resources().keySet().stream()
@@ -187,7 +188,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             Move blockMove = bySource.get(current.block());
             return blockMove == null || blockMove.to().key().isPresent()
                     ? moduleMoves.stream()
-                            .flatMap(move -> current.moved(move.from(), move.to()).stream())
+                            .flatMap(move -> current.afterModuleMove(move.from(), move.to()).stream())
                             .findFirst()
                     : Optional.of(blockMove.to().keyed(current.key()));
         }

@@ -61,7 +61,9 @@ public record PlanMetadata(
     public SortedMap<Address, Address> moves() {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (JournalEntry update : stateUpdates) {
-            if (update instanceof JournalEntry.Moved(Address from, Address to) && !from.isFormer() && !to.isFormer()) {
+            if (update instanceof JournalEntry.Moved(Address from, Address to)
+                    && !from.isDeposed()
+                    && !to.isDeposed()) {
                 moves.put(to, from);
             }
         }

@@ -12,13 +12,13 @@ final class PlanMigrationV1 implements FormatMigration {
     public void upgrade(ObjectNode plan) {
         plan.path("changes").forEach(PlanMigrationV1::addReplaceFields);
         plan.path("drift").forEach(PlanMigrationV1::addReplaceFields);
-        ObjectNode terms = plan.putObject("terms");
-        terms.put("mode", plan.path("wanted").isEmpty() ? "DESTROY" : "USUAL");
-        terms.put("believed", false);
-        terms.putArray("notes");
-        terms.putObject("imported");
-        terms.putObject("conditions");
-        terms.putArray("checks");
+        ObjectNode metadata = plan.putObject("terms");
+        metadata.put("mode", plan.path("wanted").isEmpty() ? "DESTROY" : "USUAL");
+        metadata.put("believed", false);
+        metadata.putArray("notes");
+        metadata.putObject("imported");
+        metadata.putObject("conditions");
+        metadata.putArray("checks");
     }
 
     private static void addReplaceFields(JsonNode change) {

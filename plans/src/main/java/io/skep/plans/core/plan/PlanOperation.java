@@ -5,7 +5,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.refresh.Refresher;
-import io.skep.plans.core.refresh.Refresher.Result;
+import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
@@ -33,7 +33,7 @@ public final class PlanOperation {
     public PlanResult run(Topology topology, PlanOptions options) throws InterruptedException {
         try (StateLock _ = context.store().lock("plan", context.lockTimeout())) {
             State state = loadOrInitializeState(topology);
-            Result refresh = refresh(topology, state, options);
+            RefreshSnapshot refresh = refresh(topology, state, options);
             return plan(topology, state, refresh, options);
         }
     }
@@ -49,7 +49,7 @@ public final class PlanOperation {
                         .create(topology.name(), context.lineageGenerator().get()));
     }
 
-    private Result refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
+    private RefreshSnapshot refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
         boolean usesTopology =
                 options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
         State moved = MovedResources.of(topology, state, context.types()).state();
@@ -61,7 +61,7 @@ public final class PlanOperation {
         return new Refresher(context).refresh(moved, desired, topology.name(), imports, options.refresh());
     }
 
-    private PlanResult plan(Topology topology, State state, Result refresh, PlanOptions options) {
+    private PlanResult plan(Topology topology, State state, RefreshSnapshot refresh, PlanOptions options) {
         SecretDigest digests = new SecretDigest(state.lineage());
         TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
         TreeMap<Address, List<Diagnostic>> diagnostics = new TreeMap<>();

@@ -78,7 +78,7 @@ record PlannedConditions(
         List<Check> checks = new ArrayList<>(
                 directives.checks().stream().map(this::resolveKnown).toList());
         checks.forEach(check -> CheckResults.failures(check).forEach(diagnostics::add));
-        directives.outputs().stream()
+        directives.outputPreconditions().stream()
                 .map(this::resolveKnown)
                 .map(output -> new Check(output.name(), unknownConditions(output)))
                 .filter(output -> !output.asserts().isEmpty())

@@ -82,21 +82,23 @@ public final class Planner {
                 topology.directives());
         DependencyOrder dependencyOrder = DependencyOrder.of(initialInputs.desiredDependencies());
         dependencyOrder.cycle().ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, desired)));
-        ChangePlanner changes = new ChangePlanner(initialInputs);
+        ChangePlanner changePlanner = new ChangePlanner(initialInputs);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
-            changes.plan(dependencyOrder.order());
+            changePlanner.plan(dependencyOrder.order());
         }
-        PlanInputs inputs = initialInputs.withDesiredSpecs(changes.specs());
-        SortedSet<Address> selected = TargetSelection.select(inputs, changes.changes(), diagnostics);
-        filter(changes.diagnostics(), selected).values().forEach(diagnostics::add);
-        filter(refreshDiagnostics, selected).values().forEach(item -> item.forEach(diagnostics::add));
+        PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
+        SortedSet<Address> selected = TargetSelection.select(inputs, changePlanner.changes(), diagnostics);
+        filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
+        filter(refreshDiagnostics, selected)
+                .values()
+                .forEach(resourceDiagnostics -> resourceDiagnostics.forEach(diagnostics::add));
         if (diagnostics.hasErrors()) {
             return new PlanResult(Optional.empty(), diagnostics, new TreeMap<>(), state.outputs());
         }
         SortedMap<Address, List<Diagnostic>> failedConditions = new TreeMap<>();
         Optional<Plan> plan = options.isStateOnly()
                 ? Optional.of(buildStateOnlyPlan(topology, moves, inputs, selected, diagnostics))
-                : buildPlan(topology, moves, inputs, changes, selected, diagnostics, failedConditions);
+                : buildPlan(topology, moves, inputs, changePlanner, selected, diagnostics, failedConditions);
         return new PlanResult(
                 plan.filter(_ -> !diagnostics.hasErrors()), diagnostics, failedConditions, state.outputs());
     }
@@ -105,21 +107,21 @@ public final class Planner {
             Topology topology,
             MovedResources moves,
             PlanInputs inputs,
-            ChangePlanner changes,
+            ChangePlanner changePlanner,
             SortedSet<Address> selected,
             Diagnostics diagnostics,
             SortedMap<Address, List<Diagnostic>> failedConditions) {
         PlanOptions options = inputs.options();
-        SortedMap<Address, Change> selectedChanges = filterIfPartial(changes.changes(), selected, options);
-        List<PlannedStep> steps = planSteps(inputs, changes, selectedChanges, diagnostics);
+        SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
+        List<PlannedStep> steps = planSteps(inputs, changePlanner, selectedChanges, diagnostics);
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
-        entries.addAll(stateUpdates.importEntries(changes.changes()));
-        List<JournalEntry> deposals = stateUpdates.deposalEntries(changes.changes());
+        entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
+        List<JournalEntry> deposals = stateUpdates.deposalEntries(changePlanner.changes());
         entries.addAll(deposals);
         PlannedConditions conditions = new PlannedConditions(
                 options.isDestroy() ? Directives.NONE : topology.directives(),
-                changes::resolveKnown,
+                changePlanner::resolveKnown,
                 diagnostics,
                 failedConditions);
         PlanMetadata metadata = new PlanMetadata(
@@ -142,7 +144,7 @@ public final class Planner {
                 List.copyOf(selectedChanges.values()),
                 steps,
                 fingerprints(inputs, selected),
-                outputs(topology, options, changes),
+                outputs(topology, options, changePlanner),
                 topology.sources(),
                 topology.variables(),
                 diagnostics.list(),
@@ -166,7 +168,7 @@ public final class Planner {
                 new PlanMetadata(inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of());
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
-        List<Change> changes =
+        List<Change> noOps =
                 movedOrImported.stream().<Change>map(Change.NoOp::new).toList();
         TreeSet<Address> stored = new TreeSet<>(inputs.state().resources().keySet());
         stored.addAll(imported.keySet());
@@ -178,7 +180,7 @@ public final class Planner {
                 inputs.state().serial(),
                 new TreeMap<>(),
                 drift,
-                changes,
+                noOps,
                 List.of(),
                 fingerprints(inputs, stored),
                 inputs.state().outputs(),
@@ -211,27 +213,27 @@ public final class Planner {
                     "-refresh-only cannot be combined with -refresh=false, which skips the refresh."));
         }
         options.replaces().stream()
-                .filter(text -> topology.resources().keySet().stream().anyMatch(resource -> resource.isBelow(text)))
+                .filter(text -> topology.resources().keySet().stream().anyMatch(resource -> resource.isInModule(text)))
                 .forEach(module -> diagnostics.add(Diagnostic.error(
                                 "Cannot replace a module",
                                 "-replace accepts only resources, but " + module + " is a module.")
                         .withHint("Name the resources to replace, or use " + module
                                 + ".* for all resources in the module.")));
         topology.directives().removals().stream()
-                .filter(item -> topology.resources().keySet().stream().anyMatch(item.from()::covers))
-                .forEach(item -> diagnostics.add(Diagnostic.error(
+                .filter(removal -> topology.resources().keySet().stream().anyMatch(removal.from()::includes))
+                .forEach(removal -> diagnostics.add(Diagnostic.error(
                                 "Removed resource is still declared",
-                                item.from() + " is listed in a removed block (" + item.location()
+                                removal.from() + " is listed in a removed block (" + removal.location()
                                         + "), but the topology still declares it.")
                         .withHint("Delete either its block or the removed block.")));
         topology.directives().removals().stream()
-                .filter(item -> !item.destroy() && !item.from().isModule())
-                .filter(item -> types.find(item.from().kind()).isEmpty())
+                .filter(removal -> !removal.destroy() && !removal.from().isModule())
+                .filter(removal -> types.find(removal.from().kind()).isEmpty())
                 .forEach(
-                        item -> diagnostics.add(
+                        removal -> diagnostics.add(
                                 Diagnostic.error(
                                                 "Removed block does not refer to a resource",
-                                                item.from() + " (" + item.location()
+                                                removal.from() + " (" + removal.location()
                                                         + ") is not a resource itself, so the resources that it defines would still be destroyed.")
                                         .withHint(
                                                 "Write a removed block for each of its resources. Run `skep state list` to see them.")));
@@ -239,8 +241,8 @@ public final class Planner {
             if (!topology.resources().containsKey(address)) {
                 diagnostics.add(Diagnostic.error(
                                 "Import target is not declared",
-                                "Cannot import \"" + importBlock.id() + "\" as " + address + " (" + importBlock.location()
-                                        + "), because the topology declares no such resource.")
+                                "Cannot import \"" + importBlock.id() + "\" as " + address + " ("
+                                        + importBlock.location() + "), because the topology declares no such resource.")
                         .withHint("Add a block with the resource's desired configuration."));
             }
         });
@@ -248,8 +250,11 @@ public final class Planner {
     }
 
     private List<PlannedStep> planSteps(
-            PlanInputs inputs, ChangePlanner changes, SortedMap<Address, Change> selected, Diagnostics diagnostics) {
-        DefaultPlanContext context = new DefaultPlanContext(inputs, changes.specs(), selected);
+            PlanInputs inputs,
+            ChangePlanner changePlanner,
+            SortedMap<Address, Change> selected,
+            Diagnostics diagnostics) {
+        DefaultPlanContext context = new DefaultPlanContext(inputs, changePlanner.specs(), selected);
         StepGraphBuilder builder = new StepGraphBuilder(inputs, selected, context);
         DefaultStepGraph graph = builder.build();
         if (graph.topologicalOrder().size() == graph.steps().size()) {
@@ -266,7 +271,7 @@ public final class Planner {
         String path = cycle.stream().map(Address::toString).collect(Collectors.joining(" depends on "));
         String locations = cycle.stream()
                 .distinct()
-                .map(item -> Optional.ofNullable(desired.get(item))
+                .map(address -> Optional.ofNullable(desired.get(address))
                         .map(Resource::location)
                         .orElse(""))
                 .filter(location -> !location.isEmpty())
@@ -293,10 +298,11 @@ public final class Planner {
         return fingerprints;
     }
 
-    private static SortedMap<String, Value> outputs(Topology topology, PlanOptions options, ChangePlanner changes) {
+    private static SortedMap<String, Value> outputs(
+            Topology topology, PlanOptions options, ChangePlanner changePlanner) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         if (!options.isDestroy()) {
-            topology.outputs().forEach((name, value) -> outputs.put(name, changes.resolveKnown(value)));
+            topology.outputs().forEach((name, value) -> outputs.put(name, changePlanner.resolveKnown(value)));
         }
         return outputs;
     }

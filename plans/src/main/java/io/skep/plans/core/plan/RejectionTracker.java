@@ -37,7 +37,7 @@ public final class RejectionTracker {
         @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
             List<Diagnostic> diagnostics = rule.apply(graph, context);
-            rejected |= diagnostics.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+            rejected |= diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
             return diagnostics;
         }
     }

@@ -69,7 +69,7 @@ final class StepGraphBuilder {
                 .map(node -> new PlannedStep(
                         node.id(),
                         node.step(),
-                        graph.predecessorsOf(node),
+                        graph.predecessorIds(node),
                         graph.steps(node.step().address()).getLast().id().equals(node.id()),
                         statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING)))
                 .toList();
@@ -91,11 +91,11 @@ final class StepGraphBuilder {
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(change), ResourceStatus.CHANGING));
             }
             case Change.Delete delete
-            when address.isFormer() -> {
+            when address.isDeposed() -> {
                 destroySteps.put(
                         address, addChain(address, deposedSteps(address, delete.before()), ResourceStatus.REMOVING));
                 deposedAddresses
-                        .computeIfAbsent(address.current(), _ -> new ArrayList<>())
+                        .computeIfAbsent(address.withoutDeposedSuffix(), _ -> new ArrayList<>())
                         .add(address);
             }
             case Change.Delete _ ->
@@ -137,7 +137,7 @@ final class StepGraphBuilder {
 
     /** Returns the steps that destroy a deposed instance. */
     private List<Step> deposedSteps(Address deposed, Entries before) {
-        Address current = deposed.current();
+        Address current = deposed.withoutDeposedSuffix();
         List<Step> steps = type(current).planSteps(Change.Delete.ofDeposed(current, before), context);
         return steps.isEmpty()
                 ? List.of(new StateOnlyStep(deposed, true))

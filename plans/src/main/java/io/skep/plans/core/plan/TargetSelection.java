@@ -25,13 +25,13 @@ import java.util.TreeSet;
 final class TargetSelection {
     private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes;
-    private final SortedSet<Address> all;
+    private final SortedSet<Address> allAddresses;
     private final SortedMap<Address, SortedSet<Address>> dependents = new TreeMap<>();
 
     private TargetSelection(PlanInputs inputs, SortedMap<Address, Change> changes) {
         this.inputs = inputs;
         this.changes = changes;
-        this.all = inputs.addresses();
+        this.allAddresses = inputs.addresses();
         inputs.desired()
                 .forEach((address, resource) ->
                         resource.dependencies().forEach(dependency -> addDependent(address, dependency)));
@@ -50,11 +50,11 @@ final class TargetSelection {
      * that matches nothing.
      */
     static SortedSet<Address> select(PlanInputs inputs, SortedMap<Address, Change> changes, Diagnostics diagnostics) {
-        SortedSet<Address> all = inputs.addresses();
+        SortedSet<Address> allAddresses = inputs.addresses();
         PlanOptions options = inputs.options();
-        SortedSet<Address> targets = AddressMatcher.match(options.targets(), "target", all, diagnostics);
-        SortedSet<Address> excluded = AddressMatcher.match(options.excludes(), "exclude", all, diagnostics);
-        SortedSet<Address> selected = all;
+        SortedSet<Address> targets = AddressMatcher.match(options.targets(), "target", allAddresses, diagnostics);
+        SortedSet<Address> excluded = AddressMatcher.match(options.excludes(), "exclude", allAddresses, diagnostics);
+        SortedSet<Address> selected = allAddresses;
         if (!options.targets().isEmpty() && !options.excludes().isEmpty()) {
             diagnostics.add(Diagnostic.error(
                     "Incompatible -target and -exclude options",
@@ -65,7 +65,7 @@ final class TargetSelection {
             selected = new TargetSelection(inputs, changes).allExcept(excluded);
         }
         checkReplacementsSelected(
-                AddressMatcher.match(options.replaces(), "replace", all, diagnostics), selected, diagnostics);
+                AddressMatcher.match(options.replaces(), "replace", allAddresses, diagnostics), selected, diagnostics);
         return selected;
     }
 
@@ -85,7 +85,7 @@ final class TargetSelection {
         TreeSet<Address> selected = new TreeSet<>();
         while (!queue.isEmpty()) {
             Address address = queue.remove();
-            if (all.contains(address) && selected.add(address)) {
+            if (allAddresses.contains(address) && selected.add(address)) {
                 inputs.desired(address).ifPresent(resource -> queue.addAll(resource.dependencies()));
                 if (isRemoved(address)) {
                     dependents.getOrDefault(address, new TreeSet<>()).stream()
@@ -111,7 +111,7 @@ final class TargetSelection {
                         .forEach(queue::add);
             }
         }
-        TreeSet<Address> selected = new TreeSet<>(all);
+        TreeSet<Address> selected = new TreeSet<>(allAddresses);
         selected.removeAll(omitted);
         return selected;
     }

@@ -1,6 +1,5 @@
 package io.skep.plans.core.refresh;
 
-import io.skep.plans.remote.JumpResolver;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
@@ -8,6 +7,7 @@ import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.core.state.State;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.JumpResolver;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -39,6 +39,7 @@ public record HostAccess(OperationContext context, ReadContext readContext) {
         return context.hosts()
                 .connect(
                         host,
-                        new LocalPaths(context.directory()).resolve(deferredValues.reveal(new JumpResolver(readContext::outputs).resolve(host))));
+                        new LocalPaths(context.directory())
+                                .resolve(deferredValues.reveal(new JumpResolver(readContext::outputs).resolve(host))));
     }
 }

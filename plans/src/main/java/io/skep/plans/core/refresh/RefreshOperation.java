@@ -6,7 +6,7 @@ import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.refresh.Refresher.Result;
+import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import java.util.TreeMap;
@@ -29,7 +29,7 @@ public final class RefreshOperation {
      */
     public RefreshResult run(State state) throws InterruptedException {
         Refresher refresher = new Refresher(context);
-        Result refresh = refresher.refresh(state, new TreeMap<>(), state.topology());
+        RefreshSnapshot refresh = refresher.refresh(state, new TreeMap<>(), state.topology());
         PlanInputs inputs = new PlanInputs(
                 new TreeMap<>(),
                 state,

@@ -56,7 +56,7 @@ public record RefreshView(
 
     @Override
     public Instant now() {
-        return context.pace().now();
+        return context.clock().now();
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class Refresher {
      * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
      *     as configured
      */
-    public record Result(
+    public record RefreshSnapshot(
             SortedMap<Address, Observed> observed, ResourceOutputs outputs, SortedMap<Address, PinnedSpec> pinned) {
 
         /** Moves the observation and outputs of a resource to another address. */
@@ -62,9 +62,9 @@ public final class Refresher {
      * Reads all resources and waits for the reads to finish. Interrupting the caller interrupts the reads. Throws
      * {@code UserError} before reading anything if the topology's name differs from the state's.
      */
-    public Result refresh(State state, SortedMap<Address, Resource> desired, String topology)
+    public RefreshSnapshot refresh(State state, SortedMap<Address, Resource> desired, String topology)
             throws InterruptedException {
-        return new Run(state, desired, state.ownership(topology), new TreeMap<>(), true, false).refresh();
+        return new RefreshRun(state, desired, state.ownership(topology), new TreeMap<>(), true, false).refresh();
     }
 
     /**
@@ -73,22 +73,22 @@ public final class Refresher {
      * @param imports the import IDs, keyed by target address
      * @param readStored whether to read the resources that are in the state; if not, their stored values are trusted
      */
-    public Result refresh(
+    public RefreshSnapshot refresh(
             State state,
             SortedMap<Address, Resource> desired,
             String topology,
             SortedMap<Address, String> imports,
             boolean readStored)
             throws InterruptedException {
-        return new Run(state, desired, state.ownership(topology), imports, readStored, true).refresh();
+        return new RefreshRun(state, desired, state.ownership(topology), imports, readStored, true).refresh();
     }
 
     /** Returns a context for further reads, based on the results of a refresh. */
-    public ReadContext readContext(State state, Result result) {
+    public ReadContext readContext(State state, RefreshSnapshot result) {
         return new RefreshView(context, state.ownership(state.topology()), result.outputs(), result.observed());
     }
 
-    private final class Run {
+    private final class RefreshRun {
         private final State state;
         private final SortedMap<Address, Resource> desired;
         private final SortedMap<Address, String> imports;
@@ -99,7 +99,7 @@ public final class Refresher {
         private final ResourceOutputs outputs = new ResourceOutputs();
         private final RefreshView view;
 
-        Run(
+        RefreshRun(
                 State state,
                 SortedMap<Address, Resource> desired,
                 Ownership ownership,
@@ -120,7 +120,7 @@ public final class Refresher {
                     address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address));
         }
 
-        Result refresh() throws InterruptedException {
+        RefreshSnapshot refresh() throws InterruptedException {
             state.resources().forEach((address, stored) -> outputs.merge(address, stored.outputs()));
             SortedMap<Address, SortedSet<Address>> dependencies = dependencies();
             List<Address> order = DependencyOrder.of(dependencies).order();
@@ -129,7 +129,7 @@ public final class Refresher {
             } else {
                 new RefreshQueue(order, dependencies).readAll(context.parallelism(), this::readAndStore);
             }
-            return new Result(collectObservations(dependencies.keySet()), outputs, new TreeMap<>(pinned));
+            return new RefreshSnapshot(collectObservations(dependencies.keySet()), outputs, new TreeMap<>(pinned));
         }
 
         /** Reads on the calling thread in a fixed order, which keeps a simulated fleet deterministic. */
@@ -169,7 +169,7 @@ public final class Refresher {
         }
 
         private Observed readWithEvents(Address address) throws InterruptedException {
-            Instant start = context.pace().now();
+            Instant start = context.clock().now();
             context.listener().onEvent(new Event.RefreshStarted(address));
             try {
                 Optional<Resource> resource = Optional.ofNullable(desired.get(address));
@@ -184,7 +184,7 @@ public final class Refresher {
             } finally {
                 context.listener()
                         .onEvent(new Event.RefreshFinished(
-                                address, Duration.between(start, context.pace().now())));
+                                address, Duration.between(start, context.clock().now())));
             }
         }
 
@@ -224,7 +224,7 @@ public final class Refresher {
             Optional<ResourceState> stored =
                     Optional.ofNullable(state.resources().get(address));
             return new RefreshTarget(
-                    address.current(),
+                    address.withoutDeposedSuffix(),
                     resource.map(Resource::spec).map(view.deferredValues()::resolveKnown),
                     stored.map(ResourceState::spec),
                     stored.map(ResourceState::outputs).orElse(Entries.NONE));
@@ -234,7 +234,8 @@ public final class Refresher {
             TreeMap<Address, SortedSet<Address>> dependencies = new TreeMap<>();
             desired.forEach((address, resource) -> dependencies.put(address, resource.dependencies()));
             state.resources()
-                    .forEach((address, stored) -> dependencies.merge(address, stored.dependencies(), Run::union));
+                    .forEach(
+                            (address, stored) -> dependencies.merge(address, stored.dependencies(), RefreshRun::union));
             return dependencies;
         }
 

@@ -37,7 +37,7 @@ public record OperationContext(
         Function<String, Optional<String>> environment,
         ValueResolver resolver,
         EventListener listener,
-        Pace pace,
+        Pace clock,
         Supplier<String> lineageGenerator,
         int parallelism,
         Duration lockTimeout) {
@@ -58,7 +58,7 @@ public record OperationContext(
                 environment,
                 resolver,
                 listener,
-                pace,
+                clock,
                 lineageGenerator,
                 parallelism,
                 lockTimeout);

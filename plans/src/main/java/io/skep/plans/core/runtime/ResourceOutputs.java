@@ -18,17 +18,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class ResourceOutputs {
     private final ConcurrentSkipListMap<Address, Entries> outputs = new ConcurrentSkipListMap<>();
     /** The results of earlier queries, kept up to date as outputs change. Guarded by {@code this}. */
-    private final Map<Query, SortedSet<Address>> queryResults = new TreeMap<>();
+    private final Map<OutputQuery, SortedSet<Address>> queryResults = new TreeMap<>();
 
     /** Selects the resources of a kind whose named output equals a given text. */
-    private record Query(String kind, String output, String text) implements Comparable<Query> {
+    private record OutputQuery(String kind, String output, String text) implements Comparable<OutputQuery> {
         boolean matches(Address address, Entries outputs) {
             return address.kind().equals(kind)
                     && Values.textOf(outputs, output).filter(text::equals).isPresent();
         }
 
         @Override
-        public int compareTo(Query other) {
+        public int compareTo(OutputQuery other) {
             int byKind = kind.compareTo(other.kind);
             int byOutput = byKind != 0 ? byKind : output.compareTo(other.output);
             return byOutput != 0 ? byOutput : text.compareTo(other.text);
@@ -45,7 +45,7 @@ public final class ResourceOutputs {
      * thousands of nodes requests all of them.
      */
     public SortedMap<Address, Entries> ofKind(String kind) {
-        return Collections.unmodifiableSortedMap(outputs.subMap(Address.before(kind), Address.behind(kind)));
+        return Collections.unmodifiableSortedMap(outputs.subMap(Address.lowerBound(kind), Address.upperBound(kind)));
     }
 
     /**
@@ -53,7 +53,7 @@ public final class ResourceOutputs {
      * to the size of its result.
      */
     public synchronized SortedSet<Address> findByOutput(String kind, String output, String text) {
-        Query query = new Query(kind, output, text);
+        OutputQuery query = new OutputQuery(kind, output, text);
         SortedSet<Address> cached = queryResults.get(query);
         if (cached == null) {
             TreeSet<Address> found = new TreeSet<>();

@@ -19,7 +19,7 @@ public final class StateAddresses {
     public static List<Address> resolve(String argument, State state) {
         List<Address> matches = state.resources().keySet().stream()
                 .filter(address -> address.toString().equals(argument)
-                        || address.isBelow(argument)
+                        || address.isInModule(argument)
                         || argument.equals(withoutKey(address).toString()))
                 .toList();
         if (matches.isEmpty()) {

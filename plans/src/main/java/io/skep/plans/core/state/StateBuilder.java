@@ -69,15 +69,15 @@ public final class StateBuilder {
         if (moved != null) {
             resources.put(to, moved.withAddress(to));
         }
-        resources.replaceAll(
-                (_, each) -> each.dependencies().contains(from) ? each.withMovedDependency(from, to) : each);
+        resources.replaceAll((_, resource) ->
+                resource.dependencies().contains(from) ? resource.withMovedDependency(from, to) : resource);
     }
 
     private ResourceState applyIntent(Address address, Intent intent) {
         ResourceState prior = resources.get(address);
-        TreeSet<Address> needs = new TreeSet<>(intent.dependencies());
+        TreeSet<Address> dependencies = new TreeSet<>(intent.dependencies());
         if (prior == null) {
-            return new ResourceState(address, intent.spec(), Entries.NONE, needs, intent.status(), serial);
+            return new ResourceState(address, intent.spec(), Entries.NONE, dependencies, intent.status(), serial);
         }
         boolean sameStatus = prior.status() == intent.status() && prior.pendingSerial() > 0;
         if (intent.newInstance()) {
@@ -85,18 +85,18 @@ public final class StateBuilder {
                     address,
                     intent.spec(),
                     Entries.NONE,
-                    needs,
+                    dependencies,
                     intent.status(),
                     sameStatus ? prior.pendingSerial() : serial);
         }
-        needs.addAll(prior.dependencies());
+        dependencies.addAll(prior.dependencies());
         // During a replacement, keep the old spec while the resource is destroyed, so that the next plan still sees the
         // difference.
         return new ResourceState(
                 address,
                 intent.status() == ResourceStatus.REMOVING ? prior.spec() : deepMerge(prior.spec(), intent.spec()),
                 prior.outputs(),
-                needs,
+                dependencies,
                 intent.status(),
                 sameStatus ? prior.pendingSerial() : serial);
     }

@@ -44,7 +44,8 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
             }
             Address target = multipleInstances ? new Address(to.module(), to.kind(), to.name(), source.key()) : to;
             moves.put(source, target);
-            dependentsFromSameBlock(source, state).forEach(each -> moves.put(each, target.as(each.kind())));
+            dependentsFromSameBlock(source, state)
+                    .forEach(dependent -> moves.put(dependent, target.as(dependent.kind())));
         }
         return new StateMove(moves, applyMoves(moves, state));
     }
@@ -59,10 +60,10 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
     public static StateMove ofModule(Address from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address source : state.resources().keySet()) {
-            if (source.isBelow(from.toString())) {
+            if (source.isInModule(from.toString())) {
                 moves.put(
                         source,
-                        source.moved(from, to)
+                        source.afterModuleMove(from, to)
                                 .orElseThrow(
                                         () -> new UserError(
                                                 "Cannot move all instances of " + from + " to the single instance " + to
@@ -81,13 +82,13 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         boolean added = true;
         while (added) {
             added = state.resources().values().stream()
-                    .filter(each ->
-                            each.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
+                    .filter(candidate ->
+                            candidate.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
                     .map(ResourceState::address)
-                    .filter(each -> each.as(source.kind()).equals(source))
+                    .filter(candidate -> candidate.as(source.kind()).equals(source))
                     .toList()
                     .stream()
-                    .anyMatch(each -> dependents.add(each));
+                    .anyMatch(candidate -> dependents.add(candidate));
         }
         dependents.remove(source);
         return dependents;

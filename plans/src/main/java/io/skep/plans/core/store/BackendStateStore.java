@@ -30,7 +30,7 @@ import java.util.TreeMap;
 public class BackendStateStore implements StateStore {
     private final Backend backend;
     private final StateCodec codec;
-    private final Pace pace;
+    private final Pace clock;
     private final int retainedGenerations;
     private final Leases leases;
     private Optional<HeldLock> heldLock = Optional.empty();
@@ -44,12 +44,12 @@ public class BackendStateStore implements StateStore {
      * @param retainedGenerations the number of snapshots to retain; at least one is retained
      * @param lease how long the lock stays valid without a heartbeat
      */
-    public BackendStateStore(Backend backend, StateCodec codec, Pace pace, int retainedGenerations, Duration lease) {
+    public BackendStateStore(Backend backend, StateCodec codec, Pace clock, int retainedGenerations, Duration lease) {
         this.backend = backend;
         this.codec = codec;
-        this.pace = pace;
+        this.clock = clock;
         this.retainedGenerations = Math.max(1, retainedGenerations);
-        this.leases = new Leases(backend, codec, pace, lease);
+        this.leases = new Leases(backend, codec, clock, lease);
     }
 
     @Override
@@ -57,8 +57,8 @@ public class BackendStateStore implements StateStore {
         StateLoader loader = new StateLoader(backend, codec, this::loadLegacy);
         Optional<State> state = loader.load();
         List<String> allWarnings = new ArrayList<>(loader.warnings());
-        state.ifPresent(found ->
-                keys.ifPresent(shared -> allWarnings.addAll(shared.syncAfterLoad(found, heldLock.map(lock -> lock)))));
+        state.ifPresent(found -> keys.ifPresent(
+                sharedKeys -> allWarnings.addAll(sharedKeys.syncAfterLoad(found, heldLock.map(lock -> lock)))));
         warnings = List.copyOf(allWarnings);
         return state;
     }
@@ -91,9 +91,9 @@ public class BackendStateStore implements StateStore {
             throw e;
         } catch (UserError damaged) {
             SalvageResult salvaged = new StateSalvager(backend, codec).salvage();
-            salvaged.state().ifPresent(state -> keys.ifPresent(shared -> shared.restoreAfterSalvage(state)));
-            SalvageResult legacy = salvaged.state().isPresent() ? salvaged : salvageLegacy();
-            return legacy.state().isPresent() ? legacy : salvaged;
+            salvaged.state().ifPresent(state -> keys.ifPresent(sharedKeys -> sharedKeys.restoreAfterSalvage(state)));
+            SalvageResult result = salvaged.state().isPresent() ? salvaged : salvageLegacy();
+            return result.state().isPresent() ? result : salvaged;
         }
     }
 
@@ -122,7 +122,7 @@ public class BackendStateStore implements StateStore {
     public Journal openJournal(State state, String topology, String planChecksum) {
         requireUnchanged(state);
         fence().checkHeld();
-        keys.ifPresent(shared -> shared.reencrypt(state, fence()));
+        keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(state, fence()));
         checkpoint(state);
         long serial = state.serial() + 1;
         Backend.Appender appender = createJournal(serial).orElseThrow(BackendStateStore::concurrentChangeError);
@@ -130,7 +130,8 @@ public class BackendStateStore implements StateStore {
                 serial, codec.journal(state.lineage()).writer(serial), appender, fence(), this::writeSnapshot);
         journal.append(List.of(openedEntry(state.lineage(), topology, planChecksum)));
         changeListener.run();
-        return keys.map(shared -> shared.withKeyUpload(journal, state, fence())).orElse(journal);
+        return keys.map(sharedKeys -> sharedKeys.withKeyUpload(journal, state, fence()))
+                .orElse(journal);
     }
 
     @Override
@@ -219,7 +220,7 @@ public class BackendStateStore implements StateStore {
         fence().checkHeld();
         long serial = Math.max(generations().latestSerial().orElse(-1L) + 1, state.serial() + 1);
         State next = new State(state.lineage(), serial, state.topology(), state.resources(), state.outputs());
-        keys.ifPresent(shared -> shared.reencrypt(next, fence()));
+        keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(next, fence()));
         writeSnapshot(next);
         changeListener.run();
         try (Backend.Appender appender = backend.createAppendable(ObjectName.JOURNAL.of(serial))
@@ -296,7 +297,7 @@ public class BackendStateStore implements StateStore {
                 heldLock.map(HeldLock::operation).orElse("apply"),
                 planChecksum,
                 ProcessHandle.current().pid(),
-                pace.now());
+                clock.now());
     }
 
     private LockFence fence() {

@@ -39,7 +39,7 @@ public final class EncryptionKeys {
         Optional<KeySource> key = current.stream().findFirst();
         List<KeySource> fallbacks = Stream.concat(
                         current.stream().skip(1),
-                        encryption.fallbacks().stream().flatMap(each -> keySources(each).stream()))
+                        encryption.fallbacks().stream().flatMap(fallback -> keySources(fallback).stream()))
                 .toList();
         if (key.isEmpty() && encryption.enforced()) {
             throw new UserError("The topology enforces state encryption, but no key is configured. Set"
@@ -58,11 +58,11 @@ public final class EncryptionKeys {
                 .orElse(List.of());
     }
 
-    private List<KeySource> keySources(StateSettings.Key key) {
+    private List<KeySource> keySources(StateSettings.KeySource key) {
         return switch (key) {
-            case StateSettings.Key.Passphrase passphrase -> List.of(new Passphrase(passphrase.text()));
-            case StateSettings.Key.PassphraseFile(String file) -> fromFile(file);
-            case StateSettings.Key.Program(List<String> command) ->
+            case StateSettings.KeySource.Passphrase passphrase -> List.of(new Passphrase(passphrase.text()));
+            case StateSettings.KeySource.PassphraseFile(String file) -> fromFile(file);
+            case StateSettings.KeySource.Program(List<String> command) ->
                 List.of(new KeyProgram(command, directory, KEY_PROGRAM_TIMEOUT_SECONDS));
         };
     }

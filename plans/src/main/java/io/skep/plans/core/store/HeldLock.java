@@ -21,16 +21,16 @@ final class HeldLock implements StateLock, LockFence {
     private final Backend backend;
     private final LockRecord record;
     private final Backend.ProcessLock processLock;
-    private final Pace pace;
+    private final Pace clock;
     private final CountDownLatch released = new CountDownLatch(1);
     private final Thread heartbeatThread;
     private volatile Optional<RuntimeException> heartbeatFailure = Optional.empty();
 
-    HeldLock(Backend backend, LockRecord record, Backend.ProcessLock processLock, Pace pace) {
+    HeldLock(Backend backend, LockRecord record, Backend.ProcessLock processLock, Pace clock) {
         this.backend = backend;
         this.record = record;
         this.processLock = processLock;
-        this.pace = pace;
+        this.clock = clock;
         this.heartbeatThread = Thread.ofPlatform().daemon().name("heartbeat").start(this::runHeartbeatLoop);
     }
 
@@ -71,7 +71,7 @@ final class HeldLock implements StateLock, LockFence {
         try {
             backend.put(
                     ObjectName.HEARTBEAT.of(record.token()),
-                    pace.now().toString().getBytes(StandardCharsets.UTF_8));
+                    clock.now().toString().getBytes(StandardCharsets.UTF_8));
             heartbeatFailure = Optional.empty();
         } catch (UncheckedIOException | StateLockedException e) {
             heartbeatFailure = Optional.of(e);

@@ -27,7 +27,7 @@ public final class Leases {
 
     private final Backend backend;
     private final StateCodec codec;
-    private final Pace pace;
+    private final Pace clock;
     private final Duration lease;
     private final ProcessIdentity self = ProcessIdentity.current();
 
@@ -40,10 +40,10 @@ public final class Leases {
         record LostRace() implements Attempt {}
     }
 
-    Leases(Backend backend, StateCodec codec, Pace pace, Duration lease) {
+    Leases(Backend backend, StateCodec codec, Pace clock, Duration lease) {
         this.backend = backend;
         this.codec = codec;
-        this.pace = pace;
+        this.clock = clock;
         this.lease = lease;
     }
 
@@ -54,7 +54,7 @@ public final class Leases {
 
     /** Returns the current health of a holder, as far as this machine can determine it. */
     public LockHolder.Health health(LockHolder holder) {
-        return holder.health(self, pace.now());
+        return holder.health(self, clock.now());
     }
 
     /**
@@ -63,17 +63,17 @@ public final class Leases {
      * @throws StateLockedException if it is still held after the timeout
      */
     HeldLock acquire(String operation, Duration timeout) throws InterruptedException {
-        Instant deadline = pace.now().plus(timeout);
+        Instant deadline = clock.now().plus(timeout);
         while (true) {
             switch (tryAcquire(operation, deadline)) {
                 case Attempt.Acquired(HeldLock lock) -> {
                     return lock;
                 }
                 case Attempt.Busy(Optional<LockHolder> holder) -> {
-                    if (!pace.now().isBefore(deadline)) {
+                    if (!clock.now().isBefore(deadline)) {
                         throw new StateLockedException(lockedMessage(holder, timeout));
                     }
-                    pace.pause(RETRY_INTERVAL);
+                    clock.pause(RETRY_INTERVAL);
                 }
                 case Attempt.LostRace _ -> {}
             }
@@ -125,7 +125,7 @@ public final class Leases {
         try {
             return tryAcquire(operation);
         } catch (StateLockedException e) {
-            if (!pace.now().isBefore(deadline)) {
+            if (!clock.now().isBefore(deadline)) {
                 throw e;
             }
             return new Attempt.Busy(Optional.empty());
@@ -179,7 +179,7 @@ public final class Leases {
             return Optional.empty();
         }
         pruneOldTokens(newLease);
-        return Optional.of(new HeldLock(backend, newLease, processLock, pace));
+        return Optional.of(new HeldLock(backend, newLease, processLock, clock));
     }
 
     /**
@@ -232,26 +232,26 @@ public final class Leases {
                 operation,
                 System.getProperty("user.name", "?"),
                 self.machineName(),
-                self.machine(),
+                self.machineId(),
                 self.bootAndNamespace(),
                 self.pid(),
-                self.started(),
-                pace.now(),
+                self.startTimeMillis(),
+                clock.now(),
                 lease.toMillis(),
                 processLockNumber);
     }
 
     private String lockedMessage(Optional<LockHolder> holder, Duration timeout) {
-        String holderDescription = holder.map(each -> each.record().toString())
+        String holderDescription = holder.map(current -> current.record().toString())
                 .orElse("an operation by a process that has not identified itself yet");
         String waited = timeout.isZero() ? "" : " Waited " + timeout.toSeconds() + "s for the lock.";
-        String expiredHint = holder.filter(each -> each.timeSinceHeartbeat(pace.now())
-                                .compareTo(each.record().leaseDuration())
+        String expiredHint = holder.filter(current -> current.timeSinceHeartbeat(clock.now())
+                                .compareTo(current.record().leaseDuration())
                         > 0)
-                .map(each -> " The holder has sent no heartbeat for "
-                        + each.timeSinceHeartbeat(pace.now()).toSeconds()
+                .map(current -> " The holder has sent no heartbeat for "
+                        + current.timeSinceHeartbeat(clock.now()).toSeconds()
                         + "s. If it will not resume, stop that process or run `skep force-unlock "
-                        + each.record().id() + "`.")
+                        + current.record().id() + "`.")
                 .orElse("");
         return "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited + expiredHint
                 + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";

@@ -15,12 +15,13 @@ import java.util.Optional;
  * /proc/self/ns/pid} the PID namespace.
  *
  * @param machineName the host name, for messages
- * @param machine the machine ID, or the host name if there is none
- * @param boot the boot ID; empty if unknown
- * @param ids the PID namespace of {@code pid}; containers have their own
- * @param started the start time of the process in epoch milliseconds; 0 if unknown
+ * @param machineId the machine ID, or the host name if there is none
+ * @param bootId the boot ID; empty if unknown
+ * @param pidNamespace the PID namespace of {@code pid}; containers have their own
+ * @param startTimeMillis the start time of the process in epoch milliseconds; 0 if unknown
  */
-public record ProcessIdentity(String machineName, String machine, String boot, String ids, long pid, long started) {
+public record ProcessIdentity(
+        String machineName, String machineId, String bootId, String pidNamespace, long pid, long startTimeMillis) {
     private static final long START_TIME_TOLERANCE_MILLIS = 10_000;
 
     /** Returns the identity of the current process. */
@@ -38,7 +39,7 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
 
     /** Returns the boot ID and PID namespace in the form that a lock record stores. */
     String bootAndNamespace() {
-        return boot + "/" + ids;
+        return bootId + "/" + pidNamespace;
     }
 
     /**
@@ -51,36 +52,36 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
 
     /** Returns whether another process has provably ended. */
     boolean isKnownDead(ProcessIdentity other) {
-        return isKnownDead(other.machine, other.bootAndNamespace(), other.pid, other.started);
+        return isKnownDead(other.machineId, other.bootAndNamespace(), other.pid, other.startTimeMillis);
     }
 
     private boolean isKnownDead(String otherMachine, String otherBootAndNamespace, long otherPid, long otherStartTime) {
-        if (!otherMachine.equals(machine)) {
+        if (!otherMachine.equals(machineId)) {
             return false;
         } else if (otherBootAndNamespace.equals(bootAndNamespace())) {
             return !isRunning(otherPid, otherStartTime);
         }
         String otherBoot = otherBootAndNamespace.substring(0, Math.max(0, otherBootAndNamespace.indexOf('/')));
-        return !otherBoot.isEmpty() && !boot.isEmpty() && !otherBoot.equals(boot);
+        return !otherBoot.isEmpty() && !bootId.isEmpty() && !otherBoot.equals(bootId);
     }
 
     /** Returns whether this process acquired the lock. */
     boolean holds(LockRecord lock) {
-        return lock.machine().equals(machine)
+        return lock.machine().equals(machineId)
                 && lock.boot().equals(bootAndNamespace())
                 && lock.pid() == pid
-                && lock.started() == started;
+                && lock.started() == startTimeMillis;
     }
 
-    private static boolean isRunning(long pid, long started) {
+    private static boolean isRunning(long pid, long startTimeMillis) {
         Optional<ProcessHandle> process = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
         if (process.isEmpty()) {
             return false;
         }
         Optional<Long> actualStartTime = startTimeOf(pid);
-        return started == 0
+        return startTimeMillis == 0
                 || actualStartTime.isEmpty()
-                || Math.abs(actualStartTime.get() - started) < START_TIME_TOLERANCE_MILLIS;
+                || Math.abs(actualStartTime.get() - startTimeMillis) < START_TIME_TOLERANCE_MILLIS;
     }
 
     private static Optional<Long> startTimeOf(long pid) {

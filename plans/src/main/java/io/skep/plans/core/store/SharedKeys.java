@@ -36,7 +36,7 @@ public final class SharedKeys {
     private final KeyUsage usage;
     private final List<String> warnings = new ArrayList<>();
     private final List<Long> readableVersions = new ArrayList<>();
-    private SortedMap<String, String> stored = new TreeMap<>();
+    private SortedMap<String, String> backendFiles = new TreeMap<>();
     private long latestVersion;
     private Runnable uploader = () -> {};
 
@@ -53,7 +53,7 @@ public final class SharedKeys {
         download(state.lineage(), lock.isPresent());
         if (lock.isPresent() && encryption.isEnabled()) {
             SortedMap<String, String> files = withLocalAdditions(state);
-            if (!files.equals(stored)) {
+            if (!files.equals(backendFiles)) {
                 save(state, files, lock.get());
             }
         }
@@ -140,9 +140,9 @@ public final class SharedKeys {
         KeyBundle bundle = KeyBundle.decrypt(exported.getBytes(StandardCharsets.UTF_8), name, encryption);
         download(bundle.lineage(), true);
         SortedMap<String, String> files = new TreeMap<>(bundle.files());
-        files.putAll(stored);
+        files.putAll(backendFiles);
         directory.restore(new KeyBundle(bundle.lineage(), files), Set.of(), true);
-        directory.markSynced(new KeyBundle(bundle.lineage(), stored));
+        directory.markSynced(new KeyBundle(bundle.lineage(), backendFiles));
     }
 
     private synchronized void uploadChanges(State state, SortedMap<String, String> before, LockFence fence) {
@@ -150,14 +150,14 @@ public final class SharedKeys {
         if (current.equals(before)) {
             return;
         }
-        SortedMap<String, String> files = new TreeMap<>(stored);
+        SortedMap<String, String> files = new TreeMap<>(backendFiles);
 
         current.forEach((name, content) -> {
             if (!content.equals(before.get(name))) {
                 files.put(name, content);
             }
         });
-        if (!files.equals(stored)) {
+        if (!files.equals(backendFiles)) {
             save(state, files, fence);
         }
         before.clear();
@@ -170,24 +170,24 @@ public final class SharedKeys {
      */
     private synchronized void removeUnused(State state, LockFence fence) {
         Set<String> local = directory.read().keySet();
-        SortedMap<String, String> files = new TreeMap<>(stored);
+        SortedMap<String, String> files = new TreeMap<>(backendFiles);
         files.keySet().removeIf(name -> !local.contains(name) && !usage.isInUse(state, name));
-        if (!files.equals(stored)) {
+        if (!files.equals(backendFiles)) {
             save(state, files, fence);
         }
     }
 
     private SortedMap<String, String> withLocalAdditions(State state) {
         SortedMap<String, String> files = directory.read();
-        if (!stored.keySet().containsAll(files.keySet()) && !usage.hasCurrentCa(state)) {
+        if (!backendFiles.keySet().containsAll(files.keySet()) && !usage.hasCurrentCa(state)) {
             files.keySet().removeIf(name -> name.startsWith(GeneratedKeys.TLS + "/"));
         }
-        files.putAll(stored);
+        files.putAll(backendFiles);
         return files;
     }
 
     private void download(String lineage, boolean locked) {
-        stored = new TreeMap<>();
+        backendFiles = new TreeMap<>();
         readableVersions.clear();
         if (!encryption.isEnabled() && encryption.fallbacks().isEmpty()) {
             return;
@@ -197,7 +197,7 @@ public final class SharedKeys {
         if (bundle.isEmpty()) {
             return;
         }
-        stored = bundle.get().files();
+        backendFiles = bundle.get().files();
         try {
             // Without encryption, local changes are never uploaded, so the backend's copy may be the outdated one.
             warnings.addAll(directory.restore(bundle.get(), synced, locked && encryption.isEnabled()));
@@ -227,7 +227,7 @@ public final class SharedKeys {
             try {
                 Optional<KeyBundle> bundle = bytes.map(
                                 content -> KeyBundle.decrypt(content, backend.location() + "/" + name, encryption))
-                        .filter(each -> each.lineage().equals(lineage));
+                        .filter(candidate -> candidate.lineage().equals(lineage));
                 bundle.ifPresent(_ -> readableVersions.add(number));
                 found = found.or(() -> bundle);
             } catch (NewerFormatException e) {
@@ -249,7 +249,7 @@ public final class SharedKeys {
                     "Another process changed the keys in " + backend.location() + ". Run `skep plan` again.");
         }
         latestVersion++;
-        stored = bundle.files();
+        backendFiles = bundle.files();
         removeReadableVersions();
         readableVersions.add(latestVersion);
         directory.markSynced(bundle);

@@ -40,12 +40,12 @@ public final class PlanWorkspace {
     }
 
     /** Fails with {@link StalePlanException} unless the plan belongs to the workspace of these settings. */
-    public static void check(Plan plan, StateSettings selected, String program) {
+    public static void check(Plan plan, StateSettings settings, String program) {
         String workspace = Optional.ofNullable(plan.sources().get(SOURCE))
-                .orElseGet(() -> workspaceFromName(plan.topology(), selected));
-        if (!workspace.equals(selected.workspace())) {
+                .orElseGet(() -> workspaceFromName(plan.topology(), settings));
+        if (!workspace.equals(settings.workspace())) {
             throw new StalePlanException("The plan was created in the workspace \"" + workspace + "\", but \""
-                    + selected.workspace() + "\" is selected. Nothing was changed. Set " + Workspace.VARIABLE + "="
+                    + settings.workspace() + "\" is selected. Nothing was changed. Set " + Workspace.VARIABLE + "="
                     + workspace + ", or run: " + program + " workspace select " + workspace);
         }
     }
@@ -54,13 +54,13 @@ public final class PlanWorkspace {
      * Derives the workspace from the topology name in a plan. Outside the default workspace, that name ends with a dash
      * and the workspace's name.
      */
-    private static String workspaceFromName(String plannedName, StateSettings selected) {
-        if (!selected.name().declared()) {
-            return plannedName.endsWith("-" + selected.workspace()) ? selected.workspace() : Workspace.DEFAULT;
-        } else if (plannedName.equals(selected.topology())) {
-            return selected.workspace();
+    private static String workspaceFromName(String plannedName, StateSettings settings) {
+        if (!settings.name().declared()) {
+            return plannedName.endsWith("-" + settings.workspace()) ? settings.workspace() : Workspace.DEFAULT;
+        } else if (plannedName.equals(settings.topology())) {
+            return settings.workspace();
         }
-        String prefix = selected.name().text() + "-";
+        String prefix = settings.name().text() + "-";
         return plannedName.startsWith(prefix) ? plannedName.substring(prefix.length()) : Workspace.DEFAULT;
     }
 }

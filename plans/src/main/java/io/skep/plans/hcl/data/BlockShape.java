@@ -12,12 +12,12 @@ import java.util.function.Function;
 public record BlockShape(int labels, Function<List<String>, BlockShapes> nestedShapes) {
 
     /** Returns a shape whose nested block types do not depend on the label values. */
-    public static BlockShape of(int labels, BlockShapes nested) {
-        return new BlockShape(labels, _ -> nested);
+    public static BlockShape of(int labelCount, BlockShapes nested) {
+        return new BlockShape(labelCount, _ -> nested);
     }
 
     /** Returns a shape with the given number of labels and no nested blocks. */
-    public static BlockShape labels(int labels) {
-        return of(labels, BlockShapes.NONE);
+    public static BlockShape labels(int labelCount) {
+        return of(labelCount, BlockShapes.NONE);
     }
 }

@@ -14,11 +14,11 @@ public final class CodePoints {
         this.offsets = text.chars().anyMatch(c -> Character.isSurrogate((char) c)) ? computeOffsets(text) : new int[0];
     }
 
-    public int charOffset(int codePoint) {
+    public int charOffset(int codePointIndex) {
         if (offsets.length == 0) {
-            return Math.min(codePoint, length);
+            return Math.min(codePointIndex, length);
         }
-        return codePoint < offsets.length ? offsets[codePoint] : length;
+        return codePointIndex < offsets.length ? offsets[codePointIndex] : length;
     }
 
     private static int[] computeOffsets(String text) {

@@ -63,19 +63,19 @@ public final class ObjectToBody {
     }
 
     private void collectBlocks(
-            AttributeSyntax type,
+            AttributeSyntax blockEntry,
             List<Label> labels,
             BlockShape shape,
             Expression value,
             SourceRange range,
-            List<Block> result) {
+            List<Block> blocks) {
         switch (value) {
             case TupleConstructor list -> {
                 for (Expression item : list.items()) {
                     if (item instanceof TupleConstructor) {
-                        reportInvalidBlock(type, labels, shape, item);
+                        reportInvalidBlock(blockEntry, labels, shape, item);
                     } else {
-                        collectBlocks(type, labels, shape, item, item.range(), result);
+                        collectBlocks(blockEntry, labels, shape, item, item.range(), blocks);
                     }
                 }
             }
@@ -84,17 +84,19 @@ public final class ObjectToBody {
                 toAttributes(object).forEach(entry -> {
                     List<Label> extendedLabels = new ArrayList<>(labels);
                     extendedLabels.add(new Label(entry.name(), entry.nameRange()));
-                    collectBlocks(type, extendedLabels, shape, entry.expression(), entry.range(), result);
+                    collectBlocks(blockEntry, extendedLabels, shape, entry.expression(), entry.range(), blocks);
                 });
             case ObjectConstructor object -> {
                 BlockShapes nestedShapes = shape.nestedShapes()
                         .apply(labels.stream().map(Label::text).toList());
                 Body body = convertBody(toAttributes(object), nestedShapes, object.range());
-                SourceRange header =
-                        labels.isEmpty() ? type.nameRange() : labels.getLast().range();
-                result.add(new Block(type.name(), type.nameRange(), labels, body, header, range.to(header)));
+                SourceRange header = labels.isEmpty()
+                        ? blockEntry.nameRange()
+                        : labels.getLast().range();
+                blocks.add(
+                        new Block(blockEntry.name(), blockEntry.nameRange(), labels, body, header, range.to(header)));
             }
-            default -> reportInvalidBlock(type, labels, shape, value);
+            default -> reportInvalidBlock(blockEntry, labels, shape, value);
         }
     }
 
@@ -113,8 +115,9 @@ public final class ObjectToBody {
         return attributes;
     }
 
-    private void reportInvalidBlock(AttributeSyntax type, List<Label> labels, BlockShape shape, Expression value) {
-        String blockName = "\"" + type.name() + "\"";
+    private void reportInvalidBlock(
+            AttributeSyntax blockEntry, List<Label> labels, BlockShape shape, Expression value) {
+        String blockName = "\"" + blockEntry.name() + "\"";
         if (!labels.isEmpty()) {
             blockName += " \"" + labels.getLast().text() + "\"";
         }

@@ -162,8 +162,8 @@ public abstract class YamlComposer<T> {
         return collection;
     }
 
-    private T registerAnchor(NodeEvent event, T node, int values) {
-        event.getAnchor().ifPresent(anchor -> anchors.put(anchor, new Anchored<>(node, values)));
+    private T registerAnchor(NodeEvent event, T node, int valueCount) {
+        event.getAnchor().ifPresent(anchor -> anchors.put(anchor, new Anchored<>(node, valueCount)));
         return node;
     }
 

@@ -16,26 +16,27 @@ final class YamlErrors {
 
     private YamlErrors() {}
 
-    static String explain(MarkedYamlEngineException problem, SourceFile source) {
-        int line = problem.getProblemMark().map(Mark::getLine).orElse(0) + 1;
+    static String explain(MarkedYamlEngineException exception, SourceFile source) {
+        int line = exception.getProblemMark().map(Mark::getLine).orElse(0) + 1;
         if (line <= source.lineCount() && indentHasTab(source.line(line))) {
             return "This line is indented with a tab. YAML allows only spaces for indentation.";
         }
-        String parserMessage = problem.getProblem();
+        String parserMessage = exception.getProblem();
         if (parserMessage.contains("mapping values are not allowed here") && isMissingColon(source, line - 1)) {
             return "The key on line " + (line - 1) + " is not followed by a colon. " + ENTRY_SYNTAX_HINT;
         }
         for (Map.Entry<String, String> entry : EXPLANATIONS.entrySet()) {
             if (parserMessage.contains(entry.getKey())) {
-                return entry.getValue() + contextHint(problem);
+                return entry.getValue() + contextHint(exception);
             }
         }
         return parserMessage.substring(0, 1).toUpperCase(Locale.ROOT) + parserMessage.substring(1) + "."
-                + contextHint(problem);
+                + contextHint(exception);
     }
 
-    static SourceRange range(MarkedYamlEngineException problem, SourceFile source, CodePoints offsets) {
-        int start = problem.getProblemMark()
+    static SourceRange range(MarkedYamlEngineException exception, SourceFile source, CodePoints offsets) {
+        int start = exception
+                .getProblemMark()
                 .map(mark -> offsets.charOffset(mark.getIndex()))
                 .orElse(0);
         int length = source.text().length();
@@ -43,9 +44,10 @@ final class YamlErrors {
         return source.range(Math.min(start, length), atEndOfLine ? Math.min(start, length) : start + 1);
     }
 
-    private static String contextHint(MarkedYamlEngineException problem) {
-        int line = problem.getProblemMark().map(Mark::getLine).orElse(0);
-        return problem.getContextMark()
+    private static String contextHint(MarkedYamlEngineException exception) {
+        int line = exception.getProblemMark().map(Mark::getLine).orElse(0);
+        return exception
+                .getContextMark()
                 .filter(mark -> mark.getLine() != line)
                 .map(mark -> " The enclosing construct starts on line " + (mark.getLine() + 1) + ".")
                 .orElse("");

@@ -93,7 +93,7 @@ public final class YamlInput {
 
     /** Returns the 1-based line number of a parser position, or 1 if there is no position. */
     public static int line(Optional<Mark> mark) {
-        return mark.map(found -> found.getLine() + 1).orElse(1);
+        return mark.map(position -> position.getLine() + 1).orElse(1);
     }
 
     /**
@@ -133,8 +133,9 @@ public final class YamlInput {
                 if (token instanceof ScalarToken scalar) {
                     int end =
                             offsets.charOffset(scalar.getEndMark().orElseThrow().getIndex());
-                    boolean block = scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED;
-                    int from = block ? Math.min(endOfLine(text, start), end) : start;
+                    boolean isBlockScalar =
+                            scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED;
+                    int from = isBlockScalar ? Math.min(endOfLine(text, start), end) : start;
                     text.getChars(from, end, result, from);
                 }
                 depth += switch (token.getTokenId()) {
@@ -165,13 +166,13 @@ public final class YamlInput {
         if (FLOW_DOCUMENT.matcher(text).lookingAt()) {
             return result;
         }
-        for (int line = 0; line < text.length(); line = endOfLine(text, line) + 1) {
-            int content = line;
-            while (content < result.length && result[content] == ' ') {
-                content++;
+        for (int lineStart = 0; lineStart < text.length(); lineStart = endOfLine(text, lineStart) + 1) {
+            int contentStart = lineStart;
+            while (contentStart < result.length && result[contentStart] == ' ') {
+                contentStart++;
             }
-            if (content < result.length && "#\r\n".indexOf(result[content]) < 0) {
-                text.getChars(line, content, result, line);
+            if (contentStart < result.length && "#\r\n".indexOf(result[contentStart]) < 0) {
+                text.getChars(lineStart, contentStart, result, lineStart);
             }
         }
         return result;

@@ -47,8 +47,8 @@ final class YamlScalars {
         return resolved;
     }
 
-    void checkTag(String tag, String actual, SourceRange range) {
-        if (!tag.equals(TAG_PREFIX + actual)) {
+    void checkTag(String tag, String actualType, SourceRange range) {
+        if (!tag.equals(TAG_PREFIX + actualType)) {
             diagnostics.error(
                     "Invalid tag",
                     "The tag \"" + tag.replace(TAG_PREFIX, "!!")

@@ -11,10 +11,10 @@ import java.util.List;
  * every parser and evaluator, which add to it and continue as far as they can. Not thread-safe.
  */
 public final class Diagnostics implements Iterable<Diagnostic> {
-    private final List<Diagnostic> collected = new ArrayList<>();
+    private final List<Diagnostic> diagnostics = new ArrayList<>();
 
     public void add(Diagnostic diagnostic) {
-        collected.add(diagnostic);
+        diagnostics.add(diagnostic);
     }
 
     /** Adds an error at a source range. */
@@ -24,14 +24,14 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** Adds all diagnostics of another collector. */
     public void addAll(Diagnostics others) {
-        collected.addAll(others.collected);
+        diagnostics.addAll(others.diagnostics);
     }
 
     /** Adds all diagnostics of another collector, sorted by their position in the file. */
     public void addInSourceOrder(Diagnostics others) {
-        others.collected.stream()
+        others.diagnostics.stream()
                 .sorted((left, right) -> startOf(left).compareTo(startOf(right)))
-                .forEach(collected::add);
+                .forEach(diagnostics::add);
     }
 
     private static SourcePosition startOf(Diagnostic diagnostic) {
@@ -40,17 +40,17 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** Returns whether at least one diagnostic is an error rather than a warning. */
     public boolean hasErrors() {
-        return !collected.isEmpty()
-                && collected.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
+        return !diagnostics.isEmpty()
+                && diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
     }
 
     public boolean isEmpty() {
-        return collected.isEmpty();
+        return diagnostics.isEmpty();
     }
 
     /** Returns a copy of the diagnostics collected so far, in the order they were added. */
     public List<Diagnostic> list() {
-        return List.copyOf(collected);
+        return List.copyOf(diagnostics);
     }
 
     @Override

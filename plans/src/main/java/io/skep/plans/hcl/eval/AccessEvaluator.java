@@ -2,7 +2,7 @@ package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
+import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.GetAttribute;
 import io.skep.plans.hcl.syntax.GetIndex;
@@ -57,7 +57,7 @@ final class AccessEvaluator {
                 List.of(access.source()),
                 scope,
                 List.of(source),
-                Depth.SHALLOW,
+                OperandDepth.SHALLOW,
                 operands -> readAttribute(operands.getFirst(), access, scope));
     }
 
@@ -69,7 +69,7 @@ final class AccessEvaluator {
                 List.of(access.source(), access.key()),
                 scope,
                 List.of(source, key),
-                Depth.SHALLOW,
+                OperandDepth.SHALLOW,
                 operands -> Indexing.element(operands.get(0), operands.get(1)));
     }
 
@@ -77,18 +77,17 @@ final class AccessEvaluator {
      * Evaluates the part before the dot or bracket of an attribute or index access. If that part is a member of a
      * {@link Root.Group}, such as {@code host.web}, the group is also given the key that will be read from the member.
      */
-    private Value evaluateSource(Expression source, Scope scope, Value element) {
+    private Value evaluateSource(Expression source, Scope scope, Value key) {
         if (source instanceof GetAttribute access
                 && access.source() instanceof Variable(String name, SourceRange range)
                 && resolveRoot(name, range, scope) instanceof Root.Group group) {
-            return resolveMember(group, access, scope, Optional.of(element));
+            return resolveMember(group, access, scope, Optional.of(key));
         }
         return evaluator.evaluateOrThrow(source, scope);
     }
 
-    private static Value resolveMember(Root.Group group, GetAttribute access, Scope scope, Optional<Value> element) {
-        return group.member(access.name(), element)
-                .orElseThrow(() -> missingMember(group, access.name(), access, scope));
+    private static Value resolveMember(Root.Group group, GetAttribute access, Scope scope, Optional<Value> key) {
+        return group.member(access.name(), key).orElseThrow(() -> missingMember(group, access.name(), access, scope));
     }
 
     private static Value readAttribute(Value source, GetAttribute access, Scope scope) {

@@ -88,11 +88,11 @@ final class Arithmetic {
                 : new MathContext(digits, RoundingMode.HALF_EVEN);
     }
 
-    private static BigDecimal requireNonZero(BigDecimal right) {
-        if (right.signum() == 0) {
+    private static BigDecimal requireNonZero(BigDecimal divisor) {
+        if (divisor.signum() == 0) {
             throw OperandException.forOperand(1, "Division by zero", "A number cannot be divided by zero.");
         }
-        return right;
+        return divisor;
     }
 
     private static Numeric requireWithinLimit(BigDecimal number) {
@@ -103,9 +103,9 @@ final class Arithmetic {
         return new Numeric(number);
     }
 
-    private static BigDecimal requireNumber(String symbol, Value value, int operand) {
+    private static BigDecimal requireNumber(String symbol, Value value, int operandIndex) {
         return Conversions.toNumber(value)
-                .orElseThrow(() -> invalidOperand(symbol, value, operand, "a number"))
+                .orElseThrow(() -> invalidOperand(symbol, value, operandIndex, "a number"))
                 .number();
     }
 
@@ -115,13 +115,13 @@ final class Arithmetic {
                 .truth();
     }
 
-    private static OperandException invalidOperand(String symbol, Value value, int operand, String expected) {
+    private static OperandException invalidOperand(String symbol, Value value, int operandIndex, String expected) {
         String actual = value instanceof Nothing
                 ? "null"
                 : ValuePrinter.describeType(value)
                         + (value instanceof Value.Text ? " that cannot be converted to " + expected : "");
         return OperandException.forOperand(
-                operand,
+                operandIndex,
                 "Invalid operand",
                 "The " + symbol + " operator requires " + expected + ", but the operand is " + actual + ".");
     }

@@ -1,7 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
+import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.FunctionCall;
 import io.skep.plans.text.eval.Root;
@@ -97,7 +97,7 @@ final class CallEvaluator {
             arguments.removeLast();
             arguments.addAll(expandFinalArgument(last, call, scope));
         }
-        Depth depth = function.looksDeep(arguments) ? Depth.DEEP : Depth.SHALLOW;
+        OperandDepth depth = function.looksDeep(arguments) ? OperandDepth.DEEP : OperandDepth.SHALLOW;
         return strict.apply(call, call.arguments(), scope, arguments, depth, function::call);
     }
 

@@ -97,10 +97,10 @@ final class Captures {
      */
     private List<String> resolvePath(Reference reference) {
         List<String> keys = new ArrayList<>();
-        for (ReferenceFinder.Step step : reference.path()) {
+        for (ReferenceFinder.PathStep step : reference.path()) {
             Optional<String> key = switch (step) {
-                case ReferenceFinder.Step.Name(String name) -> Optional.of(name);
-                case ReferenceFinder.Step.Key(Expression keyExpression) ->
+                case ReferenceFinder.PathStep.Name(String name) -> Optional.of(name);
+                case ReferenceFinder.PathStep.Key(Expression keyExpression) ->
                     Conversions.toText(evaluator.evaluateOrThrow(keyExpression, scope))
                             .map(Value.Text::text);
             };
@@ -114,8 +114,8 @@ final class Captures {
 
     private void captureMember(Root.Group group, Reference reference, List<String> path) {
         String name = path.getFirst();
-        Optional<Value> element = path.size() > 1 ? Optional.of(Values.text(path.get(1))) : Optional.empty();
-        Value value = group.member(name, element)
+        Optional<Value> elementKey = path.size() > 1 ? Optional.of(Values.text(path.get(1))) : Optional.empty();
+        Value value = group.member(name, elementKey)
                 .orElseThrow(() -> AccessEvaluator.missingMember(group, name, reference.node(), scope));
         Optional<Root.Definition> definition = reference.inSensitive() ? group.definition(name) : Optional.empty();
         CaptureTree tree = captured.subtree(reference.root());

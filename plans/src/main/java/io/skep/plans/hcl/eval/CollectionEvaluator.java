@@ -65,7 +65,7 @@ final class CollectionEvaluator {
         if (!failures.isEmpty()) {
             throw EvaluationFailures.combine(failures);
         }
-        return finish(
+        return wrapResult(
                 object,
                 scope,
                 builder.build(),
@@ -79,17 +79,17 @@ final class CollectionEvaluator {
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
-        boolean secret = collection instanceof Secret;
+        boolean isSensitive = collection instanceof Secret;
         List<Value> items = new ArrayList<>();
         for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
             Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
             Value include = evaluateCondition(loop.condition(), loopScope);
-            secret |= include instanceof Secret;
+            isSensitive |= include instanceof Secret;
             if (isTrue(include)) {
                 items.add(evaluator.evaluateOrThrow(loop.value(), loopScope));
             }
         }
-        return finish(loop, scope, new Items(items), false, secret, items);
+        return wrapResult(loop, scope, new Items(items), false, isSensitive, items);
     }
 
     Value evaluateForObject(ForObject loop, Scope scope) {
@@ -97,13 +97,13 @@ final class CollectionEvaluator {
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
-        boolean secret = collection instanceof Secret;
+        boolean isSensitive = collection instanceof Secret;
         ObjectBuilder builder = new ObjectBuilder(DuplicateKeys.REJECT_UNLESS_GROUPED);
         TreeMap<String, List<Value>> groups = new TreeMap<>();
         for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
             Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
             Value include = evaluateCondition(loop.condition(), loopScope);
-            secret |= include instanceof Secret;
+            isSensitive |= include instanceof Secret;
             if (isTrue(include)) {
                 Value key = evaluator.evaluateOrThrow(loop.key(), loopScope);
                 Value value = evaluator.evaluateOrThrow(loop.value(), loopScope);
@@ -113,23 +113,23 @@ final class CollectionEvaluator {
                 builder.put(key, value, loop.key(), loopScope);
             }
         }
-        return finish(
+        return wrapResult(
                 loop,
                 scope,
                 builder.build(),
                 builder.hasUnknownKey(),
-                secret || builder.hasSensitiveKey(),
+                isSensitive || builder.hasSensitiveKey(),
                 builder.keysAndValues());
     }
 
-    Value evaluateSplat(Expression node, Expression sourceExpression, Expression each, Scope scope) {
+    Value evaluateSplat(Expression node, Expression sourceExpression, Expression itemExpression, Scope scope) {
         Value source = evaluator.evaluateOrThrow(sourceExpression, scope);
         if (OpaqueValues.isUnknown(source)) {
             return strict.defer(node, scope, List.of(source));
         }
         Value unwrapped = source instanceof Secret secret ? secret.inner() : source;
         if (unwrapped instanceof Nothing) {
-            return finish(node, scope, new Items(List.of()), false, source instanceof Secret, List.of());
+            return wrapResult(node, scope, new Items(List.of()), false, source instanceof Secret, List.of());
         }
         boolean isSingleValue = !(unwrapped instanceof Items || unwrapped instanceof Unique);
         List<Iteration> iterations = isSingleValue
@@ -137,18 +137,19 @@ final class CollectionEvaluator {
                 : Iteration.over(evaluator, source, sourceExpression, scope);
         List<Value> items = new ArrayList<>();
         for (Iteration iteration : iterations) {
-            items.add(evaluator.evaluateOrThrow(each, iteration.bodyScope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
+            items.add(evaluator.evaluateOrThrow(
+                    itemExpression, iteration.bodyScope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
         }
-        return finish(node, scope, new Items(items), false, source instanceof Secret && !isSingleValue, items);
+        return wrapResult(node, scope, new Items(items), false, source instanceof Secret && !isSingleValue, items);
     }
 
-    private Value finish(
-            Expression node, Scope scope, Value result, boolean unknown, boolean secret, List<Value> parts) {
+    private Value wrapResult(
+            Expression node, Scope scope, Value result, boolean isUnknown, boolean isSensitive, List<Value> parts) {
         chargeBudget(result, node);
-        if (unknown || (secret && OpaqueValues.containsUnknown(result))) {
+        if (isUnknown || (isSensitive && OpaqueValues.containsUnknown(result))) {
             return strict.defer(node, scope, parts);
         }
-        return secret ? strict.wrapSensitive(node, scope, result) : result;
+        return isSensitive ? strict.wrapSensitive(node, scope, result) : result;
     }
 
     private Value chargeBudget(Value value, Expression node) {

@@ -110,8 +110,9 @@ public final class Evaluator {
                 case SplatItem item -> access.evaluateSplatItem(item, scope);
                 case GetAttribute get -> access.evaluateAttribute(get, scope);
                 case GetIndex get -> access.evaluateIndex(get, scope);
-                case AttributeSplat splat -> collections.evaluateSplat(splat, splat.source(), splat.each(), scope);
-                case FullSplat splat -> collections.evaluateSplat(splat, splat.source(), splat.each(), scope);
+                case AttributeSplat splat ->
+                    collections.evaluateSplat(splat, splat.source(), splat.itemExpression(), scope);
+                case FullSplat splat -> collections.evaluateSplat(splat, splat.source(), splat.itemExpression(), scope);
                 case Template template -> templates.evaluate(template, scope);
                 case TemplateWrap wrap -> evaluateOrThrow(wrap.inner(), scope);
                 case FunctionCall call -> calls.evaluate(call, scope);

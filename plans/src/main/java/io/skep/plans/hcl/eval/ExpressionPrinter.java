@@ -55,8 +55,8 @@ public final class ExpressionPrinter {
             case SplatItem _ -> splatItemText;
             case GetAttribute get -> format(get.source()) + "." + get.name();
             case GetIndex get -> format(get.source()) + "[" + format(get.key()) + "]";
-            case AttributeSplat splat -> formatSplat(format(splat.source()) + ".*", splat.each());
-            case FullSplat splat -> formatSplat(format(splat.source()) + "[*]", splat.each());
+            case AttributeSplat splat -> formatSplat(format(splat.source()) + ".*", splat.itemExpression());
+            case FullSplat splat -> formatSplat(format(splat.source()) + "[*]", splat.itemExpression());
             case FunctionCall call ->
                 call.name() + "(" + formatList(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";
             case Unary unary -> unary.operator().symbol() + format(unary.operand());
@@ -88,8 +88,8 @@ public final class ExpressionPrinter {
         };
     }
 
-    private String formatSplat(String prefix, Expression each) {
-        return new ExpressionPrinter(prefix).format(each);
+    private String formatSplat(String prefix, Expression itemExpression) {
+        return new ExpressionPrinter(prefix).format(itemExpression);
     }
 
     private String formatList(List<Expression> expressions) {

@@ -69,7 +69,7 @@ final class ExternalCalls {
                 call.arguments(),
                 scope,
                 values,
-                StrictEvaluation.Depth.DEEP,
+                StrictEvaluation.OperandDepth.DEEP,
                 _ -> Values.text(reader.apply(List.copyOf(args))));
         return strict.wrapSensitive(call, scope, result);
     }

@@ -1,7 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.OperandException;
-import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
+import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Binary;
 import io.skep.plans.hcl.syntax.BinaryOperator;
 import io.skep.plans.hcl.syntax.Conditional;
@@ -42,7 +42,7 @@ final class OperatorEvaluator {
                 List.of(unary.operand()),
                 scope,
                 List.of(operand),
-                Depth.SHALLOW,
+                OperandDepth.SHALLOW,
                 operands -> Arithmetic.applyUnary(unary.operator(), operands.getFirst()));
     }
 
@@ -57,7 +57,7 @@ final class OperatorEvaluator {
                 List.of(binary.left(), binary.right()),
                 scope,
                 operands,
-                isEquality ? Depth.DEEP : Depth.SHALLOW,
+                isEquality ? OperandDepth.DEEP : OperandDepth.SHALLOW,
                 values -> Arithmetic.applyBinary(binary.operator(), values.get(0), values.get(1)));
     }
 
@@ -93,7 +93,7 @@ final class OperatorEvaluator {
                 List.of(binary.left(), binary.right()),
                 scope,
                 List.of(left, right),
-                Depth.SHALLOW,
+                OperandDepth.SHALLOW,
                 values -> new Bool(requireBool(values.get(1), binary.right(), scope)));
     }
 

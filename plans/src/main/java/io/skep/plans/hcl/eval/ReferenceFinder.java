@@ -34,12 +34,12 @@ public final class ReferenceFinder {
      * @param inTry whether the reference is inside a call of {@code try} or {@code can}, where it may fail
      * @param node the part of the expression that consists of the root and {@link #names}
      */
-    public record Reference(String root, List<Step> path, boolean inSensitive, boolean inTry, Expression node) {
+    public record Reference(String root, List<PathStep> path, boolean inSensitive, boolean inTry, Expression node) {
 
         /** Returns the attributes and literal keys that follow the root, up to the first computed key. */
         public List<String> names() {
             List<String> names = new ArrayList<>(path.size());
-            while (names.size() < path.size() && path.get(names.size()) instanceof Step.Name(String name)) {
+            while (names.size() < path.size() && path.get(names.size()) instanceof PathStep.Name(String name)) {
                 names.add(name);
             }
             return names;
@@ -47,12 +47,12 @@ public final class ReferenceFinder {
     }
 
     /** One step of a traversal into a value. */
-    public sealed interface Step {
+    public sealed interface PathStep {
         /** An attribute name or a literal key. */
-        record Name(String name) implements Step {}
+        record Name(String name) implements PathStep {}
 
         /** A computed key. */
-        record Key(Expression expression) implements Step {}
+        record Key(Expression expression) implements PathStep {}
     }
 
     private final List<Reference> references = new ArrayList<>();
@@ -85,103 +85,105 @@ public final class ReferenceFinder {
         return fileReadingCalls;
     }
 
-    private void walk(Expression expression, Set<String> bound, boolean inSensitive) {
+    private void walk(Expression expression, Set<String> boundNames, boolean inSensitive) {
         switch (expression) {
-            case Variable _, SplatItem _, GetAttribute _, GetIndex _ -> walkTraversal(expression, bound, inSensitive);
+            case Variable _, SplatItem _, GetAttribute _, GetIndex _ ->
+                walkTraversal(expression, boundNames, inSensitive);
             case AttributeSplat splat -> {
-                walk(splat.source(), bound, inSensitive);
-                walk(splat.each(), bind(bound, ExpressionPrinter.SPLAT_ITEM), inSensitive);
+                walk(splat.source(), boundNames, inSensitive);
+                walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }
             case FullSplat splat -> {
-                walk(splat.source(), bound, inSensitive);
-                walk(splat.each(), bind(bound, ExpressionPrinter.SPLAT_ITEM), inSensitive);
+                walk(splat.source(), boundNames, inSensitive);
+                walk(splat.itemExpression(), bind(boundNames, ExpressionPrinter.SPLAT_ITEM), inSensitive);
             }
             case ForTuple loop -> {
-                walk(loop.collection(), bound, inSensitive);
-                Set<String> inner = bind(bound, loop.keyVariable(), loop.valueVariable());
+                walk(loop.collection(), boundNames, inSensitive);
+                Set<String> inner = bind(boundNames, loop.keyVariable(), loop.valueVariable());
                 walkAll(inner, inSensitive, loop.value(), loop.condition());
             }
             case ForObject loop -> {
-                walk(loop.collection(), bound, inSensitive);
-                Set<String> inner = bind(bound, loop.keyVariable(), loop.valueVariable());
+                walk(loop.collection(), boundNames, inSensitive);
+                Set<String> inner = bind(boundNames, loop.keyVariable(), loop.valueVariable());
                 walkAll(inner, inSensitive, loop.key(), loop.value(), loop.condition());
             }
-            case Template template -> walkParts(template.parts(), bound, inSensitive);
-            case FunctionCall call -> walkCall(call, bound, inSensitive);
-            default -> expression.children().forEach(child -> walk(child, bound, inSensitive));
+            case Template template -> walkParts(template.parts(), boundNames, inSensitive);
+            case FunctionCall call -> walkCall(call, boundNames, inSensitive);
+            default -> expression.children().forEach(child -> walk(child, boundNames, inSensitive));
         }
     }
 
-    private void walkAll(Set<String> bound, boolean inSensitive, @Nullable Expression... expressions) {
+    private void walkAll(Set<String> boundNames, boolean inSensitive, @Nullable Expression... expressions) {
         for (Expression expression : expressions) {
             if (expression != null) {
-                walk(expression, bound, inSensitive);
+                walk(expression, boundNames, inSensitive);
             }
         }
     }
 
-    private void walkCall(FunctionCall call, Set<String> bound, boolean inSensitive) {
+    private void walkCall(FunctionCall call, Set<String> boundNames, boolean inSensitive) {
         String name = CallEvaluator.unqualifiedName(call);
         boolean sensitive = inSensitive || name.equals("sensitive");
         boolean isTryOrCan = name.equals("try") || name.equals("can");
         int previousCount = references.size();
         tryDepth += isTryOrCan ? 1 : 0;
         if (name.equals("templatefile") && call.arguments().size() == 2) {
-            walkCall(TemplateCalls.toFileCall(call), bound, sensitive);
-            walk(call.arguments().getLast(), bound, sensitive);
+            walkCall(TemplateCalls.toFileCall(call), boundNames, sensitive);
+            walk(call.arguments().getLast(), boundNames, sensitive);
         } else {
-            call.arguments().forEach(argument -> walk(argument, bound, sensitive));
+            call.arguments().forEach(argument -> walk(argument, boundNames, sensitive));
         }
         tryDepth -= isTryOrCan ? 1 : 0;
         if (Functions.readsOutside(name)
                 && !sensitive
-                && call.arguments().stream().allMatch(argument -> usesNoBoundName(argument, bound))) {
+                && call.arguments().stream().allMatch(argument -> usesNoBoundName(argument, boundNames))) {
             fileReadingCalls.add(call);
             references.subList(previousCount, references.size()).clear();
         }
     }
 
-    private static boolean usesNoBoundName(Expression expression, Set<String> bound) {
-        return bound.isEmpty() || findAll(expression).stream().noneMatch(reference -> bound.contains(reference.root()));
+    private static boolean usesNoBoundName(Expression expression, Set<String> boundNames) {
+        return boundNames.isEmpty()
+                || findAll(expression).stream().noneMatch(reference -> boundNames.contains(reference.root()));
     }
 
-    private void walkParts(List<TemplatePart> parts, Set<String> bound, boolean inSensitive) {
+    private void walkParts(List<TemplatePart> parts, Set<String> boundNames, boolean inSensitive) {
         for (TemplatePart part : parts) {
             switch (part) {
                 case TemplatePart.Text _ -> {}
-                case TemplatePart.Interpolation inner -> walk(inner.expression(), bound, inSensitive);
+                case TemplatePart.Interpolation inner -> walk(inner.expression(), boundNames, inSensitive);
                 case TemplatePart.IfDirective directive -> {
-                    walk(directive.condition(), bound, inSensitive);
-                    walkParts(directive.whenTrue(), bound, inSensitive);
-                    walkParts(directive.whenFalse(), bound, inSensitive);
+                    walk(directive.condition(), boundNames, inSensitive);
+                    walkParts(directive.whenTrue(), boundNames, inSensitive);
+                    walkParts(directive.whenFalse(), boundNames, inSensitive);
                 }
                 case TemplatePart.ForDirective loop -> {
-                    walk(loop.collection(), bound, inSensitive);
-                    walkParts(loop.body(), bind(bound, loop.keyVariable(), loop.valueVariable()), inSensitive);
+                    walk(loop.collection(), boundNames, inSensitive);
+                    walkParts(loop.body(), bind(boundNames, loop.keyVariable(), loop.valueVariable()), inSensitive);
                 }
             }
         }
     }
 
-    private void walkTraversal(Expression expression, Set<String> bound, boolean inSensitive) {
-        List<Step> path = new ArrayList<>();
+    private void walkTraversal(Expression expression, Set<String> boundNames, boolean inSensitive) {
+        List<PathStep> path = new ArrayList<>();
         Expression prefix = expression;
         Expression current = expression;
         while (true) {
             switch (current) {
                 case GetAttribute get -> {
-                    path.add(new Step.Name(get.name()));
+                    path.add(new PathStep.Name(get.name()));
                     current = get.source();
                 }
                 case GetIndex get
                 when get.key() instanceof Literal.Text key -> {
-                    path.add(new Step.Name(key.value()));
+                    path.add(new PathStep.Name(key.value()));
                     current = get.source();
                 }
                 case GetIndex get -> {
-                    walk(get.key(), bound, inSensitive);
-                    if (usesNoBoundName(get.key(), bound)) {
-                        path.add(new Step.Key(get.key()));
+                    walk(get.key(), boundNames, inSensitive);
+                    if (usesNoBoundName(get.key(), boundNames)) {
+                        path.add(new PathStep.Key(get.key()));
                     } else {
                         path.clear();
                     }
@@ -189,15 +191,15 @@ public final class ReferenceFinder {
                     prefix = current;
                 }
                 case Variable variable -> {
-                    addReference(variable.name(), path, prefix, bound, inSensitive);
+                    addReference(variable.name(), path, prefix, boundNames, inSensitive);
                     return;
                 }
                 case SplatItem _ -> {
-                    addReference(ExpressionPrinter.SPLAT_ITEM, path, prefix, bound, inSensitive);
+                    addReference(ExpressionPrinter.SPLAT_ITEM, path, prefix, boundNames, inSensitive);
                     return;
                 }
                 default -> {
-                    walk(current, bound, inSensitive);
+                    walk(current, boundNames, inSensitive);
                     return;
                 }
             }
@@ -205,16 +207,16 @@ public final class ReferenceFinder {
     }
 
     private void addReference(
-            String root, List<Step> reversedPath, Expression node, Set<String> bound, boolean inSensitive) {
-        if (!bound.contains(root)) {
-            List<Step> path = new ArrayList<>(reversedPath);
+            String root, List<PathStep> reversedPath, Expression node, Set<String> boundNames, boolean inSensitive) {
+        if (!boundNames.contains(root)) {
+            List<PathStep> path = new ArrayList<>(reversedPath);
             Collections.reverse(path);
             references.add(new Reference(root, List.copyOf(path), inSensitive, tryDepth > 0, node));
         }
     }
 
-    private static Set<String> bind(Set<String> bound, @Nullable String... names) {
-        Set<String> extended = new HashSet<>(bound);
+    private static Set<String> bind(Set<String> boundNames, @Nullable String... names) {
+        Set<String> extended = new HashSet<>(boundNames);
         for (String name : names) {
             if (name != null) {
                 extended.add(name);

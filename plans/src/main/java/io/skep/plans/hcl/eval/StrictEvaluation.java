@@ -27,7 +27,7 @@ final class StrictEvaluation {
     }
 
     /** How deeply an operation inspects its operands. */
-    enum Depth {
+    enum OperandDepth {
         /** Only the operand itself; its elements are passed through unchanged. */
         SHALLOW,
         /** The operand and all of its nested elements. */
@@ -44,11 +44,12 @@ final class StrictEvaluation {
             List<? extends Expression> operandExpressions,
             Scope scope,
             List<Value> operands,
-            Depth depth,
+            OperandDepth depth,
             Function<List<Value>, Value> operation) {
         boolean isSensitive = operands.stream()
-                .anyMatch(value -> depth == Depth.DEEP ? OpaqueValues.containsSecret(value) : value instanceof Secret);
-        boolean deep = isSensitive || depth == Depth.DEEP;
+                .anyMatch(value ->
+                        depth == OperandDepth.DEEP ? OpaqueValues.containsSecret(value) : value instanceof Secret);
+        boolean deep = isSensitive || depth == OperandDepth.DEEP;
         if (operands.stream()
                 .anyMatch(value -> deep ? OpaqueValues.containsUnknown(value) : OpaqueValues.isUnknown(value))) {
             return defer(node, scope, operands);

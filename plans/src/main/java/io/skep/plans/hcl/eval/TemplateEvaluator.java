@@ -1,7 +1,7 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.ValueLimits;
-import io.skep.plans.hcl.eval.StrictEvaluation.Depth;
+import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Template;
 import io.skep.plans.hcl.syntax.TemplatePart;
@@ -44,7 +44,7 @@ final class TemplateEvaluator {
                 List.of(),
                 scope,
                 fragments.values,
-                Depth.SHALLOW,
+                OperandDepth.SHALLOW,
                 values -> new Text(Evaluator.normalize(join(values))));
     }
 

@@ -26,10 +26,12 @@ record FormatLine(List<FormatToken> lead, List<FormatToken> assignment, List<For
 
     private static FormatLine splitIntoParts(List<FormatToken> line) {
         int end = line.size();
-        int last = end - 2;
-        int comment = last > 0 && isLineComment(line.get(last)) ? last : end;
-        int equals = indexOfEqualsSign(line.subList(0, comment));
-        return new FormatLine(line.subList(0, equals), line.subList(equals, comment), line.subList(comment, end));
+        int lastBeforeNewline = end - 2;
+        int commentIndex =
+                lastBeforeNewline > 0 && isLineComment(line.get(lastBeforeNewline)) ? lastBeforeNewline : end;
+        int equalsIndex = indexOfEqualsSign(line.subList(0, commentIndex));
+        return new FormatLine(
+                line.subList(0, equalsIndex), line.subList(equalsIndex, commentIndex), line.subList(commentIndex, end));
     }
 
     private static boolean isLineComment(FormatToken token) {

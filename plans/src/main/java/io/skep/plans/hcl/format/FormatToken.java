@@ -9,13 +9,13 @@ import java.util.Locale;
 final class FormatToken {
     private final TokenKind kind;
     private final String text;
-    private final boolean beginsItem;
+    private final boolean startsLaterItem;
     private int spaces;
 
-    FormatToken(TokenKind kind, String text, boolean beginsItem) {
+    FormatToken(TokenKind kind, String text, boolean startsLaterItem) {
         this.kind = kind;
         this.text = text;
-        this.beginsItem = beginsItem;
+        this.startsLaterItem = startsLaterItem;
     }
 
     TokenKind kind() {
@@ -30,8 +30,8 @@ final class FormatToken {
      * Returns whether this token starts an attribute or block that is not the first in its body. If both are on one
      * line, two spaces separate them.
      */
-    boolean beginsItem() {
-        return beginsItem;
+    boolean startsLaterItem() {
+        return startsLaterItem;
     }
 
     boolean is(TokenKind expectedKind) {

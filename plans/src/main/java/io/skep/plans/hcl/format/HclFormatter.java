@@ -37,8 +37,9 @@ public final class HclFormatter {
         collectLaterItemStarts(body, laterItemStarts);
         List<FormatToken> tokens = new ArrayList<>();
         for (Token token : HclSyntax.tokens(source, new Diagnostics())) {
-            boolean beginsItem = token.kind() == TokenKind.NAME && laterItemStarts.contains(token.start());
-            tokens.add(new FormatToken(token.kind(), source.text().substring(token.start(), token.end()), beginsItem));
+            boolean startsLaterItem = token.kind() == TokenKind.NAME && laterItemStarts.contains(token.start());
+            tokens.add(new FormatToken(
+                    token.kind(), source.text().substring(token.start(), token.end()), startsLaterItem));
         }
         List<FormatLine> lines = FormatLine.of(tokens);
         Indentation.apply(lines);

@@ -14,13 +14,13 @@ final class Spacing {
 
     static void apply(FormatLine line) {
         List<FormatToken> tokens = line.codeTokens().toList();
-        FormatToken preceding = null;
+        FormatToken beforeLeft = null;
         for (int index = 0; index < tokens.size(); index++) {
             FormatToken token = tokens.get(index);
             if (index > 0) {
                 FormatToken previous = tokens.get(index - 1);
-                token.setSpacesBefore(token.beginsItem() ? 2 : needsSpace(preceding, previous, token) ? 1 : 0);
-                preceding = previous;
+                token.setSpacesBefore(token.startsLaterItem() ? 2 : needsSpace(beforeLeft, previous, token) ? 1 : 0);
+                beforeLeft = previous;
             }
         }
         if (!line.comment().isEmpty()) {
@@ -29,11 +29,11 @@ final class Spacing {
     }
 
     /** Returns whether a space separates two adjacent tokens. */
-    private static boolean needsSpace(@Nullable FormatToken preceding, FormatToken left, FormatToken right) {
+    private static boolean needsSpace(@Nullable FormatToken beforeLeft, FormatToken left, FormatToken right) {
         return !isJoined(left, right)
                 && (left.is(TokenKind.COMMA)
-                        || (!isCallOrIndex(preceding, left, right)
-                                && !isUnaryOperator(preceding, left)
+                        || (!isCallOrIndex(beforeLeft, left, right)
+                                && !isUnaryOperator(beforeLeft, left)
                                 && needsSpaceAroundBrackets(left, right)));
     }
 
@@ -49,11 +49,11 @@ final class Spacing {
                 };
     }
 
-    private static boolean isCallOrIndex(@Nullable FormatToken preceding, FormatToken left, FormatToken right) {
+    private static boolean isCallOrIndex(@Nullable FormatToken beforeLeft, FormatToken left, FormatToken right) {
         if (right.is(TokenKind.PARENTHESIS_OPEN)) {
             return left.is(TokenKind.NAME);
         }
-        boolean isInKeyword = left.is(TokenKind.NAME, "in") && preceding != null && preceding.is(TokenKind.NAME);
+        boolean isInKeyword = left.is(TokenKind.NAME, "in") && beforeLeft != null && beforeLeft.is(TokenKind.NAME);
         return right.is(TokenKind.BRACKET_OPEN)
                 && !isInKeyword
                 && (left.is(TokenKind.NAME) || left.is(TokenKind.NUMBER) || left.bracketDelta() < 0);
@@ -62,11 +62,11 @@ final class Spacing {
     /**
      * Returns whether the left token is a unary minus or a logical not. No space separates those from their operand.
      */
-    private static boolean isUnaryOperator(@Nullable FormatToken preceding, FormatToken left) {
+    private static boolean isUnaryOperator(@Nullable FormatToken beforeLeft, FormatToken left) {
         if (left.is(TokenKind.OPERATOR, "!")) {
             return true;
         }
-        return left.is(TokenKind.OPERATOR, "-") && (preceding == null || !endsOperand(preceding));
+        return left.is(TokenKind.OPERATOR, "-") && (beforeLeft == null || !endsOperand(beforeLeft));
     }
 
     private static boolean endsOperand(FormatToken token) {

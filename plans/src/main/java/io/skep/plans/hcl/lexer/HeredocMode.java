@@ -117,12 +117,12 @@ final class HeredocMode implements Lexer.Mode {
     }
 
     private int findMarkerWithTrailingText(String text) {
-        for (int line = markerEnd; line >= 0 && line < text.length(); ) {
-            int start = line + 1;
+        for (int lineEnd = markerEnd; lineEnd >= 0 && lineEnd < text.length(); ) {
+            int start = lineEnd + 1;
             if (matchMarker(text, start) == MarkerMatch.MARKER_WITH_TRAILING_TEXT) {
                 return start;
             }
-            line = text.indexOf('\n', start);
+            lineEnd = text.indexOf('\n', start);
         }
         return -1;
     }

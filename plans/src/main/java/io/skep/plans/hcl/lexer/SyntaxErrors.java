@@ -16,7 +16,7 @@ public final class SyntaxErrors {
     private final SourceFragment fragment;
     private final Diagnostics diagnostics;
     private final Set<Integer> linesWithLexerErrors = new HashSet<>();
-    private boolean restConsumed;
+    private boolean isInputExhausted;
     private boolean stopped;
     private int errorCount;
 
@@ -46,7 +46,7 @@ public final class SyntaxErrors {
 
     /** Reports a lexer error for an unclosed construct that consumed the rest of the input. */
     void unclosedAtEndOfInput(String summary, String detail, int start, int end) {
-        restConsumed = true;
+        isInputExhausted = true;
         lexerError(summary, detail, start, end);
     }
 
@@ -58,7 +58,7 @@ public final class SyntaxErrors {
     public void add(Diagnostic diagnostic) {
         SourceRange subject = diagnostic.subject().orElseThrow();
         boolean isFollowOn = linesWithLexerErrors.contains(subject.start().line())
-                || (restConsumed && subject.end().offset() >= endOffset());
+                || (isInputExhausted && subject.end().offset() >= endOffset());
         if (!stopped && !isFollowOn && !isLimitReached()) {
             errorCount++;
             diagnostics.add(diagnostic);
@@ -78,8 +78,8 @@ public final class SyntaxErrors {
         return errorCount >= MAX_ERRORS;
     }
 
-    public boolean restConsumed() {
-        return restConsumed;
+    public boolean isInputExhausted() {
+        return isInputExhausted;
     }
 
     private int endOffset() {

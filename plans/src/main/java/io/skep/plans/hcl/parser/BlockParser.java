@@ -32,20 +32,20 @@ final class BlockParser {
     Block parse() {
         context.enter();
         try {
-            Token type = context.tokens.read();
-            List<Label> labels = parseLabels(type);
-            SourceRange typeRange = context.range(type);
+            Token typeToken = context.tokens.read();
+            List<Label> labels = parseLabels(typeToken);
+            SourceRange typeRange = context.range(typeToken);
             SourceRange header =
                     labels.isEmpty() ? typeRange : typeRange.to(labels.getLast().range());
             Token open = context.tokens.read();
             Body body = context.bodies.parseBlockBody(open);
             Block block = new Block(
-                    context.tokens.textOf(type),
+                    context.tokens.textOf(typeToken),
                     typeRange,
                     labels,
                     body,
                     header,
-                    context.range(type, context.tokens.peek()));
+                    context.range(typeToken, context.tokens.peek()));
             readClosingBrace(block);
             return block;
         } finally {
@@ -54,7 +54,7 @@ final class BlockParser {
     }
 
     /** Parses the labels up to the opening brace, without consuming the brace. */
-    private List<Label> parseLabels(Token type) {
+    private List<Label> parseLabels(Token typeToken) {
         List<Label> labels = new ArrayList<>();
         while (!context.tokens.isAt(TokenKind.BRACE_OPEN)) {
             Token next = context.tokens.peek();
@@ -70,7 +70,7 @@ final class BlockParser {
                         throw context.fail(Diagnostic.error(
                                 "Invalid attribute name",
                                 "An attribute has a single name before \"=\" and cannot have labels.",
-                                context.range(type, context.tokens.lastRead())));
+                                context.range(typeToken, context.tokens.lastRead())));
                     }
                     context.reporter.error(
                             "Unexpected equals sign",
@@ -81,7 +81,7 @@ final class BlockParser {
                 default -> {
                     if (next.kind() != TokenKind.NEWLINE
                             || context.tokens.peekSecond().kind() != TokenKind.BRACE_OPEN) {
-                        throw context.fail(missingBrace(type, labels, next));
+                        throw context.fail(missingBrace(typeToken, labels, next));
                     }
                     context.tokens.read();
                     context.reporter.error(
@@ -106,8 +106,8 @@ final class BlockParser {
                 label.range()));
     }
 
-    private Diagnostic missingBrace(Token type, List<Label> labels, Token found) {
-        String name = context.tokens.textOf(type);
+    private Diagnostic missingBrace(Token typeToken, List<Label> labels, Token found) {
+        String name = context.tokens.textOf(typeToken);
         boolean atEndOfLine = found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END;
         Diagnostic diagnostic = Diagnostic.error(
                 "Missing equals sign or brace",
@@ -137,7 +137,7 @@ final class BlockParser {
     }
 
     private void reportUnclosed(Block block) {
-        if (unclosedReported || context.reporter.restConsumed()) {
+        if (unclosedReported || context.reporter.isInputExhausted()) {
             return;
         }
         unclosedReported = true;

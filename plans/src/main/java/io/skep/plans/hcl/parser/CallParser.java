@@ -36,7 +36,7 @@ final class CallParser {
     private Expression parseArguments(String name, SourceRange nameRange, Token open) {
         List<Expression> arguments = new ArrayList<>();
         boolean expandFinal = false;
-        boolean previousMode = context.tokens.setNewlinesSignificant(false);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(false);
         try {
             while (!context.tokens.isAt(TokenKind.PARENTHESIS_CLOSE)) {
                 context.failIfUnclosed(open, "call");
@@ -58,7 +58,7 @@ final class CallParser {
             Token close = context.tokens.read();
             return new FunctionCall(name, nameRange, arguments, expandFinal, nameRange.to(context.range(close)));
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
     }
 

@@ -24,11 +24,11 @@ final class CollectionParser {
 
     Expression parseTuple() {
         Token open = context.tokens.read();
-        boolean previousMode = context.tokens.setNewlinesSignificant(false);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(false);
         try {
             return isAtForKeyword() ? context.forExpressions.parseTuple(open) : parseItems(open);
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
     }
 
@@ -61,7 +61,7 @@ final class CollectionParser {
 
     Expression parseObject() {
         Token open = context.tokens.read();
-        boolean previousMode = context.tokens.setNewlinesSignificant(false);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(false);
         try {
             if (isAtForKeyword()) {
                 return context.forExpressions.parseObject(open);
@@ -69,7 +69,7 @@ final class CollectionParser {
             context.tokens.setNewlinesSignificant(true);
             return parseEntries(open);
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
     }
 

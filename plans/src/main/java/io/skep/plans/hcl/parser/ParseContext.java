@@ -109,7 +109,7 @@ final class ParseContext {
                 && tokens.peekSecond().kind() == TokenKind.ASSIGN
                 && !construct.equals("object");
         if (next.kind() == TokenKind.END || atAttribute || next.kind() == TokenKind.ASSIGN) {
-            if (next.kind() == TokenKind.END && reporter.restConsumed()) {
+            if (next.kind() == TokenKind.END && reporter.isInputExhausted()) {
                 throw new ParseAbort();
             }
             String location = next.kind() == TokenKind.END

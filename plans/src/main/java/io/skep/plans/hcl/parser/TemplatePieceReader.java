@@ -28,13 +28,13 @@ final class TemplatePieceReader {
     /** Reads pieces up to the closing token, without consuming it. */
     static List<TemplatePiece> read(ParseContext context, TokenKind closing, boolean quoted, boolean dedent) {
         TemplatePieceReader reader = new TemplatePieceReader(context, quoted);
-        boolean previousMode = context.tokens.setNewlinesSignificant(true);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(true);
         try {
             while (!context.tokens.isAt(closing) && !context.tokens.isAt(TokenKind.END)) {
                 reader.readPiece();
             }
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
         return reader.finish(dedent);
     }
@@ -61,7 +61,7 @@ final class TemplatePieceReader {
         if (context.tokens.textOf(open).endsWith("~")) {
             trimmedAtEnd.add(pieces.size() - 1);
         }
-        boolean previousMode = context.tokens.setNewlinesSignificant(false);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(false);
         TemplatePiece piece;
         Token close;
         try {
@@ -73,7 +73,7 @@ final class TemplatePieceReader {
                     "Extra characters in template sequence",
                     "Expected \"}\" to close the \"" + context.tokens.textOf(open) + "\" sequence.");
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
         pieces.add(withFullRange(piece, open, close));
         if (context.tokens.textOf(close).startsWith("~")) {

@@ -56,7 +56,7 @@ final class TermParser {
 
     private Expression parseParentheses() {
         Token open = context.tokens.read();
-        boolean previousMode = context.tokens.setNewlinesSignificant(false);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(false);
         try {
             Expression inner = context.expressions.parse();
             context.failIfUnclosed(open, "parenthesis");
@@ -67,7 +67,7 @@ final class TermParser {
                             + context.range(open).start().line() + " must be closed with \")\" here.");
             return new Parentheses(inner, context.range(open, close));
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
     }
 

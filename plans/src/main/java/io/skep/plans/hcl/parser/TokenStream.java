@@ -79,8 +79,8 @@ final class TokenStream {
     }
 
     boolean matches(Token token, String expected) {
-        boolean comparable = token.kind() == TokenKind.NAME || token.kind() == TokenKind.OPERATOR;
-        return comparable
+        boolean isNameOrOperator = token.kind() == TokenKind.NAME || token.kind() == TokenKind.OPERATOR;
+        return isNameOrOperator
                 && token.end() - token.start() == expected.length()
                 && text.startsWith(expected, token.start());
     }

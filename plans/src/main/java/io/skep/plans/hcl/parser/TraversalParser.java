@@ -45,7 +45,7 @@ final class TraversalParser {
             return parseAttribute(source, dot);
         }
         Token star = context.tokens.read();
-        Expression each = new SplatItem(context.range(dot, star));
+        Expression itemExpression = new SplatItem(context.range(dot, star));
         while (context.tokens.isAt(TokenKind.DOT)) {
             Token next = context.tokens.read();
             if (context.tokens.isAt("*")) {
@@ -54,9 +54,9 @@ final class TraversalParser {
                         "\".*\" cannot follow another \".*\". Use \"[*]\", or a for-expression.",
                         context.range(next, context.tokens.peek())));
             }
-            each = parseAttribute(each, next);
+            itemExpression = parseAttribute(itemExpression, next);
         }
-        return new AttributeSplat(source, each, source.range().to(each.range()));
+        return new AttributeSplat(source, itemExpression, source.range().to(itemExpression.range()));
     }
 
     private Expression parseAttribute(Expression source, Token dot) {
@@ -103,7 +103,7 @@ final class TraversalParser {
 
     private Expression parseBracketStep(Expression source) {
         Token open = context.tokens.read();
-        boolean previousMode = context.tokens.setNewlinesSignificant(false);
+        boolean wereNewlinesSignificant = context.tokens.setNewlinesSignificant(false);
         Token close;
         try {
             if (!context.tokens.isAt("*") || context.tokens.peekSecond().kind() != TokenKind.BRACKET_CLOSE) {
@@ -112,7 +112,7 @@ final class TraversalParser {
             context.tokens.read();
             close = context.tokens.read();
         } finally {
-            context.tokens.setNewlinesSignificant(previousMode);
+            context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }
         return parseFullSplat(source, context.range(open, close));
     }
@@ -120,8 +120,8 @@ final class TraversalParser {
     private Expression parseFullSplat(Expression source, SourceRange operatorRange) {
         context.enter();
         try {
-            Expression each = parseSteps(new SplatItem(operatorRange));
-            return new FullSplat(source, each, source.range().to(each.range()));
+            Expression itemExpression = parseSteps(new SplatItem(operatorRange));
+            return new FullSplat(source, itemExpression, source.range().to(itemExpression.range()));
         } finally {
             context.leave();
         }

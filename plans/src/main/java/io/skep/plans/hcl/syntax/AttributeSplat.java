@@ -5,6 +5,6 @@ import io.skep.plans.text.SourceRange;
 /**
  * An attribute-only splat, {@code source.*.a.b}. Bracket indexes that follow apply to the whole result.
  *
- * @param each the expression that is evaluated for every element; a {@link SplatItem} inside it stands for the element
+ * @param itemExpression the expression that is evaluated for every element; a {@link SplatItem} inside it stands for the element
  */
-public record AttributeSplat(Expression source, Expression each, SourceRange range) implements Expression {}
+public record AttributeSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}

@@ -45,8 +45,8 @@ public sealed interface Expression
             case TemplateWrap wrap -> List.of(wrap.inner());
             case GetAttribute get -> List.of(get.source());
             case GetIndex get -> List.of(get.source(), get.key());
-            case AttributeSplat splat -> List.of(splat.source(), splat.each());
-            case FullSplat splat -> List.of(splat.source(), splat.each());
+            case AttributeSplat splat -> List.of(splat.source(), splat.itemExpression());
+            case FullSplat splat -> List.of(splat.source(), splat.itemExpression());
             case FunctionCall call -> call.arguments();
             case Unary unary -> List.of(unary.operand());
             case Binary binary -> List.of(binary.left(), binary.right());

@@ -84,14 +84,14 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
     private static final class BlockListDeserializer extends DelegatingDeserializer {
         private final int labelCount;
 
-        BlockListDeserializer(ValueDeserializer<?> list, int labels) {
-            super(list);
+        BlockListDeserializer(ValueDeserializer<?> delegate, int labels) {
+            super(delegate);
             this.labelCount = labels;
         }
 
         @Override
-        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> list) {
-            return new BlockListDeserializer(list, labelCount);
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
+            return new BlockListDeserializer(delegate, labelCount);
         }
 
         @Override
@@ -113,8 +113,8 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
         }
 
         @Override
-        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> bean) {
-            return new LabeledBlockDeserializer(bean, labels);
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
+            return new LabeledBlockDeserializer(delegate, labels);
         }
 
         @Override

@@ -8,8 +8,8 @@ import io.skep.plans.hcl.syntax.Label;
 import io.skep.plans.text.SourcePosition;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.jackson.HclNode.Entry;
-import io.skep.plans.text.jackson.HclNode.Kind;
 import io.skep.plans.text.jackson.HclNode.ListNode;
+import io.skep.plans.text.jackson.HclNode.ObjectKind;
 import io.skep.plans.text.jackson.HclNode.ObjectValueNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,11 +25,11 @@ final class BodyNodes {
         this.expressionConverter = expressionConverter;
     }
 
-    ObjectValueNode of(Body body) {
-        return of(body, body.range(), List.of());
+    ObjectValueNode convert(Body body) {
+        return convert(body, body.range(), List.of());
     }
 
-    private ObjectValueNode of(Body body, SourceRange range, List<HclNode.Label> labels) {
+    private ObjectValueNode convert(Body body, SourceRange range, List<HclNode.Label> labels) {
         List<Entry> entries = new ArrayList<>();
         for (AttributeSyntax attribute : body.attributes()) {
             entries.add(new Entry(
@@ -48,7 +48,7 @@ final class BodyNodes {
             }
             entries.add(new Entry(type, typeRange, groupBlocks(blocks)));
         });
-        return new ObjectValueNode(entries, Kind.BODY, labels, range);
+        return new ObjectValueNode(entries, ObjectKind.BODY, labels, range);
     }
 
     private HclNode groupBlocks(List<Block> blocks) {
@@ -75,14 +75,14 @@ final class BodyNodes {
         List<Entry> entries = new ArrayList<>();
         byLabel.forEach((label, group) -> entries.add(
                 new Entry(label, group.getFirst().labels().get(depth).range(), nestByLabel(group, depth + 1))));
-        return new ObjectValueNode(entries, Kind.LABELS, List.of(), rangeOf(blocks));
+        return new ObjectValueNode(entries, ObjectKind.LABELS, List.of(), rangeOf(blocks));
     }
 
     private ObjectValueNode convertBlockBody(Block block) {
         List<HclNode.Label> labels =
                 block.labels().stream().map(BodyNodes::convertLabel).toList();
         SourceRange bodyRange = block.body().range();
-        return of(
+        return convert(
                 block.body(),
                 new SourceRange(
                         bodyRange.file(),

@@ -17,8 +17,8 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.jackson.HclNode.Entry;
-import io.skep.plans.text.jackson.HclNode.Kind;
 import io.skep.plans.text.jackson.HclNode.ListNode;
+import io.skep.plans.text.jackson.HclNode.ObjectKind;
 import io.skep.plans.text.jackson.HclNode.ObjectValueNode;
 import io.skep.plans.text.jackson.HclNode.Scalar;
 import io.skep.plans.text.value.Value;
@@ -45,15 +45,15 @@ final class ExpressionNodes {
         this.evaluator = new Evaluator((evaluation == null ? CONSTANTS_ONLY : evaluation).functions());
     }
 
-    HclNode of(Expression expression) {
+    HclNode convert(Expression expression) {
         return switch (expression) {
             case TupleConstructor tuple ->
-                new ListNode(tuple.items().stream().map(this::of).toList(), false, tuple.range());
+                new ListNode(tuple.items().stream().map(this::convert).toList(), false, tuple.range());
             case ObjectConstructor object
             when hasDistinctLiteralKeys(object) ->
                 new ObjectValueNode(
                         object.entries().stream().map(this::convertEntry).toList(),
-                        Kind.VALUE,
+                        ObjectKind.VALUE,
                         List.of(),
                         object.range());
             case Literal.Decimal decimal -> new Scalar(decimal.value(), decimal.range());
@@ -66,7 +66,7 @@ final class ExpressionNodes {
 
     private Entry convertEntry(ObjectEntry entry) {
         String key = ((Literal.Text) entry.key()).value();
-        return new Entry(key, entry.key().range(), of(entry.value()));
+        return new Entry(key, entry.key().range(), convert(entry.value()));
     }
 
     /**
@@ -144,7 +144,7 @@ final class ExpressionNodes {
                         entries.entrySet().stream()
                                 .map(element -> new Entry(element.getKey(), range, toNode(element.getValue(), range)))
                                 .toList(),
-                        Kind.VALUE,
+                        ObjectKind.VALUE,
                         List.of(),
                         range);
             case Value.Secret secret

@@ -15,7 +15,8 @@ sealed interface HclNode {
     record ListNode(List<HclNode> items, boolean ofBlocks, SourceRange range) implements HclNode {}
 
     /** An object. */
-    record ObjectValueNode(List<Entry> entries, Kind kind, List<Label> labels, SourceRange range) implements HclNode {}
+    record ObjectValueNode(List<Entry> entries, ObjectKind kind, List<Label> labels, SourceRange range)
+            implements HclNode {}
 
     /** One property of an object. */
     record Entry(String name, SourceRange nameRange, HclNode value) {}
@@ -24,7 +25,7 @@ sealed interface HclNode {
     record Label(String text, SourceRange range) {}
 
     /** The HCL construct that an object was created from. */
-    enum Kind {
+    enum ObjectKind {
         /** An object value of an expression. */
         VALUE,
         /** The body of a file or block. */

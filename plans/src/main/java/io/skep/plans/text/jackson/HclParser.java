@@ -55,15 +55,15 @@ public final class HclParser extends ParserMinimalBase {
         if (isClosed()) {
             return null;
         }
-        NodeCursor nodes = cursor();
-        JsonToken token = nodes.advance();
+        NodeCursor nodeCursor = cursor();
+        JsonToken token = nodeCursor.advance();
         if (token == null) {
             _updateTokenToNull();
             close();
             return null;
         }
         switch (token) {
-            case PROPERTY_NAME -> context.setCurrentName(nodes.name());
+            case PROPERTY_NAME -> context.setCurrentName(nodeCursor.name());
             case START_OBJECT -> context = context.createChildObjectContext(line(), column());
             case START_ARRAY -> context = context.createChildArrayContext(line(), column());
             case END_OBJECT, END_ARRAY -> context = context.getParent();
@@ -85,7 +85,7 @@ public final class HclParser extends ParserMinimalBase {
                         first.subject().orElse(body.range()));
             }
             try {
-                cursor = new NodeCursor(new BodyNodes(new ExpressionNodes(source, evaluation)::of).of(body));
+                cursor = new NodeCursor(new BodyNodes(new ExpressionNodes(source, evaluation)::convert).convert(body));
             } catch (HclReadException e) {
                 throw readException(Objects.requireNonNull(e.getMessage()), e.range());
             }
@@ -134,13 +134,13 @@ public final class HclParser extends ParserMinimalBase {
      * uses the last labels. Returns false if it has too few.
      */
     boolean presentLabelsAs(List<String> properties) {
-        NodeCursor nodes = cursor();
-        List<HclNode.Label> labels = nodes.labels();
+        NodeCursor nodeCursor = cursor();
+        List<HclNode.Label> labels = nodeCursor.labels();
         int first = labels.size() - properties.size();
         if (first < 0) {
             return false;
         }
-        nodes.insert(IntStream.range(0, properties.size())
+        nodeCursor.insert(IntStream.range(0, properties.size())
                 .mapToObj(index -> {
                     HclNode.Label label = labels.get(first + index);
                     return new HclNode.Entry(

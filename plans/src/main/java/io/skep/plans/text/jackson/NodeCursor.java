@@ -2,8 +2,8 @@ package io.skep.plans.text.jackson;
 
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.jackson.HclNode.Entry;
-import io.skep.plans.text.jackson.HclNode.Kind;
 import io.skep.plans.text.jackson.HclNode.ListNode;
+import io.skep.plans.text.jackson.HclNode.ObjectKind;
 import io.skep.plans.text.jackson.HclNode.ObjectValueNode;
 import io.skep.plans.text.jackson.HclNode.Scalar;
 import java.math.BigDecimal;
@@ -118,7 +118,7 @@ final class NodeCursor {
     /** Returns whether the open object is the body of a block or file. */
     boolean isInBody() {
         return currentNode()
-                .filter(node -> node instanceof ObjectValueNode object && object.kind() == Kind.BODY)
+                .filter(node -> node instanceof ObjectValueNode object && object.kind() == ObjectKind.BODY)
                 .isPresent();
     }
 
@@ -133,7 +133,7 @@ final class NodeCursor {
      */
     boolean convertToList(int labelCount) {
         return currentNode()
-                .filter(node -> node instanceof ObjectValueNode object && object.kind() != Kind.VALUE)
+                .filter(node -> node instanceof ObjectValueNode object && object.kind() != ObjectKind.VALUE)
                 .map(node -> replaceCurrent(new ListNode(collectBlocks(node, labelCount), true, node.range())))
                 .isPresent();
     }
@@ -145,8 +145,8 @@ final class NodeCursor {
      * @throws HclReadException if there are several blocks
      */
     boolean convertToSingleBlock(int labelCount) {
-        Optional<HclNode> labeled =
-                currentNode().filter(node -> node instanceof ObjectValueNode object && object.kind() == Kind.LABELS);
+        Optional<HclNode> labeled = currentNode()
+                .filter(node -> node instanceof ObjectValueNode object && object.kind() == ObjectKind.LABELS);
         if (labeled.isEmpty()) {
             return false;
         }
@@ -182,7 +182,7 @@ final class NodeCursor {
         List<HclNode> result = new ArrayList<>();
         switch (node) {
             case ObjectValueNode object
-            when object.kind() == Kind.LABELS && labelCount > 0 ->
+            when object.kind() == ObjectKind.LABELS && labelCount > 0 ->
                 object.entries().forEach(entry -> result.addAll(collectBlocks(entry.value(), labelCount - 1)));
             case ListNode list
             when list.ofBlocks() -> list.items().forEach(item -> result.addAll(collectBlocks(item, labelCount)));

@@ -174,12 +174,12 @@ public sealed interface Value {
         }
 
         /** Returns these entries merged with the given ones, whose values take precedence. */
-        public Entries overlaidWith(Entries over) {
-            if (entries.isEmpty() || over.entries.isEmpty()) {
-                return entries.isEmpty() ? over : this;
+        public Entries overlaidWith(Entries overrides) {
+            if (entries.isEmpty() || overrides.entries.isEmpty()) {
+                return entries.isEmpty() ? overrides : this;
             }
             TreeMap<String, Value> copy = new TreeMap<>(entries);
-            copy.putAll(over.entries);
+            copy.putAll(overrides.entries);
             return new Entries(copy);
         }
     }

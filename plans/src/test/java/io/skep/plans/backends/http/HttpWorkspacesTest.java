@@ -35,7 +35,7 @@ class HttpWorkspacesTest {
                 settings,
                 directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.baseConfig(Map.of("SKEP_HTTP_TOKEN", "token"), directory, new EagerPace()));
+                Backends.baseContext(Map.of("SKEP_HTTP_TOKEN", "token"), directory, new EagerPace()));
     }
 
     @Test

@@ -72,9 +72,9 @@ class ServerLockTest {
                     server,
                     new ProcessIdentity(
                             current.machineName(),
-                            current.machine(),
-                            current.boot(),
-                            current.ids(),
+                            current.machineId(),
+                            current.bootId(),
+                            current.pidNamespace(),
                             Integer.MAX_VALUE,
                             1));
 

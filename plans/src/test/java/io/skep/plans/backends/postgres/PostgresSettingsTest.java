@@ -35,7 +35,7 @@ class PostgresSettingsTest {
         attributes.put("url", "postgresql://db/skep");
         String topology = workspace.equals("default") ? "shop" : "shop-" + workspace;
         return new PostgresBackendType()
-                .createBackend(new BackendType.BackendConfig(
+                .createBackend(new BackendType.BackendContext(
                         attributes, topology, workspace, Map.of(), Path.of(""), new EagerPace()))
                 .location();
     }

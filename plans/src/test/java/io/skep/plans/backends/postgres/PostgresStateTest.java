@@ -63,7 +63,7 @@ class PostgresStateTest extends StateStoreContract {
     void lost_responses_and_refused_connections_do_not_affect_the_journal() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
             BackendStateStore proxied = new BackendStateStore(
-                    backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+                    backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), clock, 3, LEASE);
             State initial = proxied.create("shop", "lineage");
             Journal journal = proxied.openJournal(initial, "shop", "plan");
             for (int number = 0; number < 6; number++) {
@@ -83,9 +83,9 @@ class PostgresStateTest extends StateStoreContract {
     void a_suspended_holder_keeps_the_lock_until_its_connection_ends() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
             BackendStateStore suspended = new BackendStateStore(
-                    backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+                    backend(proxy.port()), new StateCodec(new ResourceTypes(List.of())), clock, 3, LEASE);
             try (StateLock _ = suspended.lock("apply", Duration.ZERO)) {
-                pace.pause(LEASE.plusSeconds(1));
+                clock.pause(LEASE.plusSeconds(1));
                 assertThatThrownBy(() -> store().lock("apply", Duration.ZERO)).isInstanceOf(StateLockedException.class);
                 proxy.closeConnections();
                 store().lock("apply", Duration.ofMinutes(5)).close();

@@ -25,13 +25,13 @@ class S3BackendAdapterTest extends BackendContract {
 
     @Override
     protected Backend backend() {
-        EagerPace pace = new EagerPace();
+        EagerPace clock = new EagerPace();
         return new RemoteBackendAdapter(
                 new S3Backend(
                         bucket.settings(),
                         StrictBucket.CREDENTIALS,
                         JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
-                        pace),
-                pace);
+                        clock),
+                clock);
     }
 }

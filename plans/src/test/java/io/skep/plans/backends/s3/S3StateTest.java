@@ -88,7 +88,7 @@ class S3StateTest extends StateStoreContract {
         State state = stalled.create("shop", "lineage");
         try (StateLock _ = stalled.lock("apply", Duration.ZERO)) {
             Journal journal = stalled.openJournal(state, "shop", "plan");
-            pace.pause(LEASE.plusSeconds(1));
+            clock.pause(LEASE.plusSeconds(1));
             try (StateLock _ = store().lock("apply", Duration.ZERO)) {
                 assertThatThrownBy(() -> journal.append(List.of(new JournalEntry.Closed("late"))))
                         .isInstanceOf(StateLockedException.class);

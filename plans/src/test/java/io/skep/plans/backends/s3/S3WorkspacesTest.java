@@ -36,7 +36,7 @@ class S3WorkspacesTest {
                         StateSettings.Encryption.NONE),
                 directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.baseConfig(
+                Backends.baseContext(
                         Map.of(
                                 "AWS_ACCESS_KEY_ID",
                                 StrictBucket.CREDENTIALS.accessKeyId(),

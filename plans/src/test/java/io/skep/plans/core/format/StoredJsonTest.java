@@ -146,7 +146,7 @@ class StoredJsonTest {
 
     @Test
     void a_change_is_stored_under_its_type_name() {
-        Address address = Address.each("host", "web", "a");
+        Address address = Address.ofKey("host", "web", "a");
         Change change = new Change.Update(
                 address,
                 Entries.NONE,

@@ -127,7 +127,7 @@ class RefresherTest {
                 .hasCause(bug);
     }
 
-    private Refresher.Result refresh(FakeTopologyBuilder builder) throws InterruptedException {
+    private Refresher.RefreshSnapshot refresh(FakeTopologyBuilder builder) throws InterruptedException {
         State state = new State("lineage", 0, "test", new TreeMap<>(), new TreeMap<>());
         return new Refresher(fixture.context())
                 .refresh(state, builder.topology().resources(), "test");

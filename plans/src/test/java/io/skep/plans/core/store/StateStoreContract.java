@@ -51,13 +51,13 @@ public abstract class StateStoreContract {
     private static final JournalEntry SETTLED =
             new JournalEntry.Settled(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>()));
 
-    protected final FakePace pace = new FakePace();
+    protected final FakePace clock = new FakePace();
 
     /** Returns a new client for the backend, as another process would have. The backend is initially empty. */
     protected abstract Backend backend();
 
     protected final BackendStateStore store() {
-        return new BackendStateStore(backend(), CODEC, pace, 3, LEASE);
+        return new BackendStateStore(backend(), CODEC, clock, 3, LEASE);
     }
 
     private State initializeState() {

@@ -21,8 +21,8 @@ public final class SyntaxPrinter {
             case GetAttribute get -> print(get.source()) + "." + get.name();
             case GetIndex get ->
                 print(get.source()) + (get.legacy() ? "<" : "[") + print(get.key()) + (get.legacy() ? ">" : "]");
-            case AttributeSplat splat -> print(splat.source()) + "{.* " + print(splat.each()) + "}";
-            case FullSplat splat -> print(splat.source()) + "{[*] " + print(splat.each()) + "}";
+            case AttributeSplat splat -> print(splat.source()) + "{.* " + print(splat.itemExpression()) + "}";
+            case FullSplat splat -> print(splat.source()) + "{[*] " + print(splat.itemExpression()) + "}";
             case SplatItem _ -> "@";
             case FunctionCall call ->
                 call.name() + "(" + list(call.arguments()) + (call.expandFinal() ? "..." : "") + ")";

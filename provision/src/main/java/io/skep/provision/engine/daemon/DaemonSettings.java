@@ -75,15 +75,15 @@ public final class DaemonSettings {
      * Returns the desired content of {@code daemon.json}.
      *
      * @param current the current content, which is not modified
-     * @param dropped the settings of the previous spec that this spec no longer has
+     * @param removedSettings the settings of the previous spec that this spec no longer has
      */
-    public static ObjectNode merge(ObjectNode current, Entries spec, Entries dropped) {
+    public static ObjectNode merge(ObjectNode current, Entries spec, Entries removedSettings) {
         ObjectNode merged = current.deepCopy();
-        dropped.entries().keySet().stream()
+        removedSettings.entries().keySet().stream()
                 .filter(name -> !name.equals(LABELS) && !spec.entries().containsKey(name))
                 .forEach(
                         name -> Optional.ofNullable(KEYS_BY_ATTRIBUTE.get(name)).ifPresent(merged::remove));
-        Values.entriesOf(dropped, OPTIONS).entries().keySet().forEach(merged::remove);
+        Values.entriesOf(removedSettings, OPTIONS).entries().keySet().forEach(merged::remove);
         KEYS_BY_ATTRIBUTE.forEach((name, key) -> {
             if (spec.entries().containsKey(name) && !name.equals(LABELS)) {
                 putIfChanged(merged, key, JsonValues.toJson(spec.get(name)));
@@ -93,11 +93,11 @@ public final class DaemonSettings {
                 .entries()
                 .forEach((key, value) -> putIfChanged(merged, key, JsonValues.toJson(value)));
         LogLimit.removeOnDriverChange(current, merged, spec);
-        mergeLabels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(dropped, LABELS));
+        mergeLabels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(removedSettings, LABELS));
         if (spec.get(EngineSpec.TLS) instanceof Entries) {
             putIfChanged(merged, TLS_VERIFY, merged.booleanNode(true));
             TLS_FILE_KEYS.forEach((key, path) -> putIfChanged(merged, key, merged.stringNode(path)));
-        } else if (dropped.get(EngineSpec.TLS) instanceof Entries) {
+        } else if (removedSettings.get(EngineSpec.TLS) instanceof Entries) {
             merged.remove(TLS_VERIFY);
             TLS_FILE_KEYS.keySet().forEach(merged::remove);
         }
@@ -162,8 +162,8 @@ public final class DaemonSettings {
         }
     }
 
-    private static void mergeLabels(ObjectNode file, SortedMap<String, String> desired, Entries dropped) {
-        if (desired.isEmpty() && dropped.entries().isEmpty()) {
+    private static void mergeLabels(ObjectNode file, SortedMap<String, String> desired, Entries removedSettings) {
+        if (desired.isEmpty() && removedSettings.entries().isEmpty()) {
             return;
         }
         List<String> labels = new ArrayList<>();
@@ -173,7 +173,7 @@ public final class DaemonSettings {
             String desiredValue = missing.remove(name);
             if (desiredValue != null) {
                 labels.add(name + "=" + desiredValue);
-            } else if (!dropped.entries().containsKey(name) && !desired.containsKey(name)) {
+            } else if (!removedSettings.entries().containsKey(name) && !desired.containsKey(name)) {
                 labels.add(label.asString(""));
             }
         }

@@ -18,11 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
  * engine runs with the new files, or restored if it does not. As long as the backup exists the change counts as
  * unfinished, no matter which process crashed.
  *
- * @param daemon the content of {@code daemon.json}, or an empty object if the file does not exist
- * @param dropIn the content of the service's {@link EnvironmentFile}, or an empty string if the file does not exist
+ * @param daemonJson the content of {@code daemon.json}, or an empty object if the file does not exist
+ * @param environmentFile the content of the service's {@link EnvironmentFile}, or an empty string if the file does not exist
  * @param tls the files that hold the TLS listen address and certificates
  */
-public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
+public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFiles tls) {
     /** The directory that holds every installed version of the static binaries. */
     public static final String STATIC_VERSIONS = "/usr/local/libexec/skep-docker";
 
@@ -82,13 +82,14 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     public static final Command DELETE_BACKUP = Command.mutating("rm", "-rf", BACKUP_DIRECTORY);
 
     /** Reads the files from a host. */
-    public static EngineFiles read(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
-        String daemon = readText(host, DAEMON_JSON);
+    public static EngineFiles read(ReadOnlyConnection host, String hostName)
+            throws RemoteException, InterruptedException {
+        String daemonJson = readText(host, DAEMON_JSON);
         Optional<ObjectNode> object =
-                daemon.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(daemon);
+                daemonJson.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(daemonJson);
         return new EngineFiles(
                 object.orElseThrow(() -> new UserError(
-                        name + ": " + DAEMON_JSON + " is not a JSON object, so Docker Engine cannot read it either."
+                        hostName + ": " + DAEMON_JSON + " is not a JSON object, so Docker Engine cannot read it either."
                                 + " Fix or remove the file on the host")),
                 readText(host, EnvironmentFile.of(host).path()),
                 TlsFiles.read(host));
@@ -96,11 +97,11 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
 
     /** Writes the files that differ from {@code before}. The caller is responsible for the backup. */
     public void write(Connection host, EngineFiles before) throws RemoteException, InterruptedException {
-        if (!daemon.equals(before.daemon)) {
-            HostSetup.read(host).writeDaemon(host, daemon);
+        if (!daemonJson.equals(before.daemonJson)) {
+            HostSetup.read(host).writeDaemonJson(host, daemonJson);
         }
-        if (!dropIn.equals(before.dropIn)) {
-            EnvironmentFile.of(host).write(host, dropIn);
+        if (!environmentFile.equals(before.environmentFile)) {
+            EnvironmentFile.of(host).write(host, environmentFile);
         }
         tls.write(host, before.tls);
     }

@@ -56,18 +56,19 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     /**
      * Returns the desired files, derived from the current ones.
      *
-     * @param dropped the settings of the previous spec that this spec no longer has
+     * @param removedSettings the settings of the previous spec that this spec no longer has
      * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
      */
-    public EngineFiles desiredFiles(EngineFiles current, Entries spec, Entries dropped, boolean renewCertificate)
+    public EngineFiles desiredFiles(
+            EngineFiles current, Entries spec, Entries removedSettings, boolean renewCertificate)
             throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(spec, connection);
-        boolean managesTls = tls.isPresent() || dropped.get(EngineSpec.TLS) instanceof Entries;
+        boolean managesTls = tls.isPresent() || removedSettings.get(EngineSpec.TLS) instanceof Entries;
         ObjectNode daemon = managesTls
-                ? MachineUnit.preserveStorage(current.tls().machineDropIn(), current.daemon())
-                : current.daemon();
+                ? DockerMachineDropIn.preserveStorage(current.tls().machineDropIn(), current.daemonJson())
+                : current.daemonJson();
         return new EngineFiles(
-                DaemonSettings.merge(daemon, spec, dropped),
+                DaemonSettings.merge(daemon, spec, removedSettings),
                 EnvironmentFile.of(connection).render(spec),
                 tls.map(engineTls -> engineTls.desiredFiles(context, engine, name, current.tls(), renewCertificate))
                         .orElse(managesTls ? TlsFiles.NONE : current.tls()));
@@ -86,9 +87,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     public Optional<String> restartAndVerify(Entries spec, boolean reopenSockets)
             throws RemoteException, InterruptedException {
         ServiceControl service = service();
-        Optional<String> root = Values.textOf(spec, "data_root");
-        if (Rootless.isRequested(spec) && root.isPresent()) {
-            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(root.get())));
+        Optional<String> dataRoot = Values.textOf(spec, "data_root");
+        if (Rootless.isRequested(spec) && dataRoot.isPresent()) {
+            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(dataRoot.get())));
         }
         CommandResult output = connection.run(reopenSockets ? service.reopen() : service.restart());
         if (!output.isSuccess() && !output.stdout().isBlank()) {

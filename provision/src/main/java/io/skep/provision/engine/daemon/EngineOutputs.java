@@ -41,15 +41,15 @@ public final class EngineOutputs {
      * Returns the outputs with {@link #PREVIOUS_VERSION} set to the version in the state, if the host has a different
      * version. Otherwise clears any earlier value of that output.
      *
-     * @param stored the engine's outputs in the state
+     * @param storedOutputs the engine's outputs in the state
      */
-    public static Entries withPreviousVersion(Entries outputs, Entries stored, EngineStatus status) {
+    public static Entries withPreviousVersion(Entries outputs, Entries storedOutputs, EngineStatus status) {
         String currentVersion =
                 status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
-        return Values.textOf(stored, "version")
+        return Values.textOf(storedOutputs, "version")
                 .filter(storedVersion -> !storedVersion.equals(currentVersion))
                 .map(storedVersion -> outputs.with(PREVIOUS_VERSION, Values.text(storedVersion)))
-                .orElseGet(() -> Values.textOf(stored, PREVIOUS_VERSION).isPresent()
+                .orElseGet(() -> Values.textOf(storedOutputs, PREVIOUS_VERSION).isPresent()
                         ? outputs.with(PREVIOUS_VERSION, Values.text(""))
                         : outputs);
     }

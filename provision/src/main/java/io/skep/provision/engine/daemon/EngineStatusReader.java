@@ -71,25 +71,25 @@ public final class EngineStatusReader {
     }
 
     private static Optional<Running> parseRunning(String version, String info) {
-        Optional<ObjectNode> server = JsonValues.parseObject(version);
-        Optional<ObjectNode> state = JsonValues.parseObject(info);
-        if (server.isEmpty() || state.isEmpty()) {
+        Optional<ObjectNode> serverJson = JsonValues.parseObject(version);
+        Optional<ObjectNode> infoJson = JsonValues.parseObject(info);
+        if (serverJson.isEmpty() || infoJson.isEmpty()) {
             return Optional.empty();
         }
         TreeSet<String> components = new TreeSet<>();
-        for (JsonNode component : server.get().path("Components")) {
+        for (JsonNode component : serverJson.get().path("Components")) {
             components.add(component.path("Name").asString(""));
         }
         return Optional.of(new Running(
-                server.get().path("Version").asString(""),
-                server.get().path("ApiVersion").asString(""),
-                server.get().path("Arch").asString(""),
+                serverJson.get().path("Version").asString(""),
+                serverJson.get().path("ApiVersion").asString(""),
+                serverJson.get().path("Arch").asString(""),
                 components,
-                state.get().path("driver").asString(""),
-                state.get().path("status").toString().contains("io.containerd.snapshotter"),
-                state.get().path("root").asString(""),
-                state.get().path("containers").asLong(0),
-                state.get().path("images").asLong(0),
-                state.get().path("swarm").asString("inactive")));
+                infoJson.get().path("driver").asString(""),
+                infoJson.get().path("status").toString().contains("io.containerd.snapshotter"),
+                infoJson.get().path("root").asString(""),
+                infoJson.get().path("containers").asLong(0),
+                infoJson.get().path("images").asLong(0),
+                infoJson.get().path("swarm").asString("inactive")));
     }
 }

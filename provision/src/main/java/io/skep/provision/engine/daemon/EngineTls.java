@@ -49,8 +49,8 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
      * Returns the subject alternative names for the certificate: the host's names and addresses, and the configured
      * names.
      */
-    SortedSet<String> subjectAltNames(Entries hostOutputs, String name) {
-        List<String> names = new ArrayList<>(List.of(name, "localhost", "127.0.0.1"));
+    SortedSet<String> subjectAltNames(Entries hostOutputs, String hostName) {
+        List<String> names = new ArrayList<>(List.of(hostName, "localhost", "127.0.0.1"));
         for (String output : List.of("address", "private_address")) {
             Values.textOf(hostOutputs, output).ifPresent(names::add);
         }
@@ -72,10 +72,13 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
         TreeMap<String, Value> observed = new TreeMap<>();
         boolean listensThroughSystemd =
                 network.listening() && files.machineDropIn().isEmpty();
-        SocketDropIn.parse(files.socket()).filter(_ -> listensThroughSystemd).ifPresent(actual -> {
-            Value value = actual.equals(listen) ? tls.get(EngineSpec.LISTEN) : Values.text(actual.hostAndPort());
-            observed.put(EngineSpec.LISTEN, value);
-        });
+        SocketDropIn.parse(files.socketDropIn())
+                .filter(_ -> listensThroughSystemd)
+                .ifPresent(actual -> {
+                    Value value =
+                            actual.equals(listen) ? tls.get(EngineSpec.LISTEN) : Values.text(actual.hostAndPort());
+                    observed.put(EngineSpec.LISTEN, value);
+                });
         for (String attribute : UNOBSERVABLE_ATTRIBUTES) {
             if (!(tls.get(attribute) instanceof Nothing)) {
                 observed.put(attribute, tls.get(attribute));
@@ -88,8 +91,8 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
             observed.put(EngineSpec.ROTATION, rotation);
         }
         Address host = target.address().as("host");
-        String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
-        String certificateStatus = new ServerCertificate(tls, subjectAltNames(context.outputs(host), name))
+        String hostName = Values.textOf(context.outputs(host), "name").orElse(host.label());
+        String certificateStatus = new ServerCertificate(tls, subjectAltNames(context.outputs(host), hostName))
                 .status(context, files.certificate(), files.authorities());
         observed.put(
                 EngineSpec.CERTIFICATE,
@@ -106,18 +109,18 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
      * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
      */
     TlsFiles desiredFiles(
-            ApplyContext context, Address engine, String name, TlsFiles current, boolean renewCertificate) {
+            ApplyContext context, Address engine, String hostName, TlsFiles current, boolean renewCertificate) {
         CertificateAuthority authority = ServerCertificate.authority(context);
         String socket = SocketDropIn.render(listen);
         ServerCertificate server =
-                new ServerCertificate(tls, subjectAltNames(context.outputs(engine.as("host")), name));
+                new ServerCertificate(tls, subjectAltNames(context.outputs(engine.as("host")), hostName));
         boolean keepCertificate = !renewCertificate
                 && server.status(authority, current.certificate(), context.now())
                         .equals(ServerCertificate.VALID);
         if (keepCertificate) {
             return new TlsFiles(socket, "", authority.bundle(), current.certificate(), Optional.empty());
         }
-        IssuedCertificate issued = server.issue(context, name);
+        IssuedCertificate issued = server.issue(context, hostName);
         return new TlsFiles(
                 socket, "", authority.bundle(), Pem.encode(issued.certificate()), Optional.of(issued.keyPem()));
     }

@@ -68,7 +68,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         }
     }
 
-    private record Line(String text, String file) {}
+    private record ConfigLine(String text, String file) {}
 
     public static HostSetup read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         return parse(EngineFiles.requireSuccess(host.look(COMMAND)).stdout());
@@ -86,9 +86,9 @@ public record HostSetup(Map<String, List<String>> lines) {
 
     /** Returns the flags that the engine will start with once {@code files} are in place. */
     public List<Flag> flags(EngineFiles files) {
-        Map<String, Line> variables = new TreeMap<>();
-        Line execStart = new Line("$DOCKER_OPTS $OPTIONS", "");
-        for (Line line : logicalLines("unit")) {
+        Map<String, ConfigLine> variables = new TreeMap<>();
+        ConfigLine execStart = new ConfigLine("$DOCKER_OPTS $OPTIONS", "");
+        for (ConfigLine line : logicalLines("unit")) {
             boolean replaced = line.file().equals(EngineFiles.DROP_IN)
                     || (line.file().equals(TlsFiles.MACHINE_DROP_IN)
                             && files.tls().machineDropIn().isEmpty());
@@ -99,21 +99,23 @@ public record HostSetup(Map<String, List<String>> lines) {
                         .matcher(line.text().substring("Environment=".length()))
                         .results()
                         .forEach(match -> {
-                            int name = match.group(1) == null ? 3 : 1;
-                            variables.put(match.group(name), new Line(match.group(name + 1), line.file()));
+                            int nameGroup = match.group(1) == null ? 3 : 1;
+                            variables.put(
+                                    match.group(nameGroup), new ConfigLine(match.group(nameGroup + 1), line.file()));
                         });
             }
         }
-        for (Line line : logicalLines("variable")) {
+        for (ConfigLine line : logicalLines("variable")) {
             Matcher assignment = ASSIGNMENT.matcher(line.text());
             if (assignment.matches()) {
                 variables.put(
-                        assignment.group(1), new Line(assignment.group(2).replaceFirst("\\s#.*", ""), line.file()));
+                        assignment.group(1),
+                        new ConfigLine(assignment.group(2).replaceFirst("\\s#.*", ""), line.file()));
             }
         }
         // Flags before dockerd's name belong to a wrapper, such as sh -c.
-        Line command = new Line(execStart.text().replaceFirst("^.*?dockerd\\b", ""), execStart.file());
-        Stream<Line> expanded = VARIABLE.matcher(command.text())
+        ConfigLine command = new ConfigLine(execStart.text().replaceFirst("^.*?dockerd\\b", ""), execStart.file());
+        Stream<ConfigLine> expanded = VARIABLE.matcher(command.text())
                 .results()
                 .flatMap(variable -> Optional.ofNullable(variables.get(variable.group(1))).stream());
         return Stream.concat(Stream.of(command), expanded)
@@ -132,7 +134,7 @@ public record HostSetup(Map<String, List<String>> lines) {
      * Replaces the content of {@code daemon.json}, preserving its mode and owner. If it is a symbolic link, the target
      * is written.
      */
-    void writeDaemon(Connection host, ObjectNode daemon) throws RemoteException, InterruptedException {
+    void writeDaemonJson(Connection host, ObjectNode daemon) throws RemoteException, InterruptedException {
         String path = firstLine("link", EngineFiles.DAEMON_JSON);
         String mode = firstLine("mode", "644");
         String owner = firstLine("owner", "0:0");
@@ -148,8 +150,8 @@ public record HostSetup(Map<String, List<String>> lines) {
     }
 
     /** Returns the lines of one kind, each with its file. Comments are dropped and continuation lines are joined. */
-    private List<Line> logicalLines(String kind) {
-        List<Line> result = new ArrayList<>();
+    private List<ConfigLine> logicalLines(String kind) {
+        List<ConfigLine> result = new ArrayList<>();
         String file = "";
         String continued = "";
         String previous = "";
@@ -162,7 +164,7 @@ public record HostSetup(Map<String, List<String>> lines) {
                 if (text.endsWith("\\")) {
                     continued += text.substring(0, text.length() - 1) + " ";
                 } else {
-                    result.add(new Line(continued + text, file));
+                    result.add(new ConfigLine(continued + text, file));
                     continued = "";
                 }
             }

@@ -31,7 +31,7 @@ public final class Rootless {
     private Rootless() {}
 
     /** Returns the rootless user that a spec names, or empty if the engine is to run as root. */
-    public static Optional<String> user(Entries spec) {
+    public static Optional<String> configuredUser(Entries spec) {
         return Values.textOf(spec, EngineSpec.ROOTLESS);
     }
 
@@ -55,9 +55,9 @@ public final class Rootless {
             return;
         }
         EngineFiles files = host.readFiles();
-        ObjectNode daemon = files.daemon().deepCopy();
+        ObjectNode daemon = files.daemonJson().deepCopy();
         daemon.remove("data-root");
-        new EngineFiles(daemon, files.dropIn(), files.tls()).write(host.connection(), files);
+        new EngineFiles(daemon, files.environmentFile(), files.tls()).write(host.connection(), files);
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
         EngineFiles.requireSuccess(host.connection().run(RootlessService.DISABLE));
     }
@@ -65,7 +65,7 @@ public final class Rootless {
     /** Returns the errors in a spec that relate to rootless mode. */
     public static List<String> validate(Entries spec) {
         List<String> problems = new ArrayList<>();
-        user(spec)
+        configuredUser(spec)
                 .filter(name -> name.equals("root") || !name.matches("[A-Za-z_][A-Za-z0-9_.-]*"))
                 .ifPresent(name ->
                         problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));

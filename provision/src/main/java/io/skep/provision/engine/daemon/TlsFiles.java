@@ -12,7 +12,7 @@ import java.util.Optional;
  * The files that hold an engine's TLS identity and listen address. Certificates use the same paths as in Docker
  * Machine. The private key is written but never read.
  *
- * @param socket the drop-in of the socket unit, or empty if there is none
+ * @param socketDropIn the drop-in of the socket unit, or empty if there is none
  * @param machineDropIn Docker Machine's service drop-in, which opens the port itself instead of using socket activation, or
  *     empty if there is none; skep never writes it, and removes it when it installs the first certificate
  * @param authorities the trusted CA certificates in PEM format, or empty if there are none
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param key the private key in PEM format, present only with a newly issued certificate
  */
 public record TlsFiles(
-        String socket, String machineDropIn, String authorities, String certificate, Optional<String> key) {
+        String socketDropIn, String machineDropIn, String authorities, String certificate, Optional<String> key) {
 
     public static final String SOCKET = "/etc/systemd/system/docker.socket.d/skep.conf";
     static final String MACHINE_DROP_IN = "/etc/systemd/system/docker.service.d/10-machine.conf";
@@ -56,7 +56,7 @@ public record TlsFiles(
         }
         writeIfChanged(host, CERTIFICATE, certificate, before.certificate, READ_ONLY);
         writeIfChanged(host, MACHINE_DROP_IN, machineDropIn, before.machineDropIn, "0644");
-        writeIfChanged(host, SOCKET, socket, before.socket, "0644");
+        writeIfChanged(host, SOCKET, socketDropIn, before.socketDropIn, "0644");
     }
 
     /**
@@ -64,7 +64,7 @@ public record TlsFiles(
      * because with that drop-in dockerd opens its own sockets and replaces the socket file that systemd created.
      */
     public boolean needsSocketReopen(TlsFiles before) {
-        return !socket.equals(before.socket) || !machineDropIn.equals(before.machineDropIn);
+        return !socketDropIn.equals(before.socketDropIn) || !machineDropIn.equals(before.machineDropIn);
     }
 
     public static Command removeCommand(String path) {
@@ -85,6 +85,6 @@ public record TlsFiles(
 
     @Override
     public String toString() {
-        return "TLS files with socket drop-in: " + socket;
+        return "TLS files with socket drop-in: " + socketDropIn;
     }
 }

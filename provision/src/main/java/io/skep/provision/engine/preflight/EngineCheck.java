@@ -13,20 +13,20 @@ import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.DaemonValidation;
 import io.skep.provision.engine.daemon.DockerGroup;
+import io.skep.provision.engine.daemon.DockerMachineDropIn;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.EnvironmentFile;
 import io.skep.provision.engine.daemon.HostSetup;
-import io.skep.provision.engine.daemon.MachineUnit;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
-import io.skep.provision.engine.step.AvailableEngine;
+import io.skep.provision.engine.step.AvailableVersions;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
@@ -51,8 +51,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param spec the desired state, which may still contain unknown values
  * @param steps the engine's steps in the plan
  * @param swarmMember whether the host will be in the swarm
- * @param subject which host, if any, the check can query
- * @param disruptive whether the plan changes or removes any existing swarm node
+ * @param hostToQuery which host, if any, the check can query
+ * @param changesExistingNodes whether the plan changes or removes any existing swarm node
  */
 record EngineCheck(
         PreflightContext context,
@@ -60,8 +60,8 @@ record EngineCheck(
         Entries spec,
         List<Step> steps,
         boolean swarmMember,
-        Subject subject,
-        boolean disruptive)
+        HostToQuery hostToQuery,
+        boolean changesExistingNodes)
         implements Callable<List<EngineProblem>> {
 
     private static final String OPTIONS = "options";
@@ -70,7 +70,7 @@ record EngineCheck(
     private static final String REMEDY = "Correct the engine block or the host, then run `skep apply`";
 
     /** Which host, if any, the check can query. */
-    enum Subject {
+    enum HostToQuery {
         /** The host that the steps will run on. */
         TARGET_HOST,
         /**
@@ -84,13 +84,13 @@ record EngineCheck(
     static boolean mayRestart(Step step) {
         return step instanceof InstallEngine
                 || step instanceof PatchSystem
-                || configuration(step).isPresent();
+                || asConfigureStep(step).isPresent();
     }
 
-    private static Optional<ConfigureEngine> configuration(Step step) {
+    private static Optional<ConfigureEngine> asConfigureStep(Step step) {
         return switch (step) {
             case ConfigureEngine configure -> Optional.of(configure);
-            case ConfigureDrainedEngine drained -> Optional.of(drained.configuration());
+            case ConfigureDrainedEngine drained -> Optional.of(drained.configureStep());
             default -> Optional.empty();
         };
     }
@@ -107,12 +107,12 @@ record EngineCheck(
         List<EngineProblem> problems = new ArrayList<>();
         try {
             Entries desired = resolveKnown(spec);
-            if (subject == Subject.TARGET_HOST) {
+            if (hostToQuery == HostToQuery.TARGET_HOST) {
                 check(EngineHost.of(context, engine), desired, problems);
             } else {
                 problems.addAll(unknownOptions(name, desired));
             }
-            if (subject == Subject.IDENTICAL_HOST && hasVersionConstraint(desired)) {
+            if (hostToQuery == HostToQuery.IDENTICAL_HOST && hasVersionConstraint(desired)) {
                 checkVersionAvailable(EngineHost.of(context, engine), desired);
             }
         } catch (UserError e) {
@@ -125,7 +125,8 @@ record EngineCheck(
                     "Apply continues without this check"));
         }
         return problems.stream()
-                .map(each -> new EngineProblem(each.fatal(), name, context.redact(each.description()), each.remedy()))
+                .map(problem -> new EngineProblem(
+                        problem.fatal(), name, context.redact(problem.description()), problem.remedy()))
                 .toList();
     }
 
@@ -134,7 +135,7 @@ record EngineCheck(
         EngineStatus status = host.readStatus();
         EngineFiles before = host.readFiles();
         Optional<ConfigureEngine> configure =
-                steps.stream().flatMap(step -> configuration(step).stream()).findFirst();
+                steps.stream().flatMap(step -> asConfigureStep(step).stream()).findFirst();
         EngineFiles after = configure.isPresent() ? desiredFiles(host, before, desired, configure.get()) : before;
         SettingsChange change =
                 new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
@@ -144,7 +145,7 @@ record EngineCheck(
         }
         if (!status.installed()) {
             problems.addAll(unknownOptions(host.name(), desired));
-            if (installs && disruptive && hasVersionConstraint(desired) && problems.isEmpty()) {
+            if (installs && changesExistingNodes && hasVersionConstraint(desired) && problems.isEmpty()) {
                 checkVersionAvailable(host, desired);
             }
             return;
@@ -160,7 +161,7 @@ record EngineCheck(
         if (installs) {
             problems.addAll(validateForUpgrade(host, before, after, desired));
         } else {
-            DaemonValidation.findRejection(host.connection(), after.daemon())
+            DaemonValidation.findRejection(host.connection(), after.daemonJson())
                     .map(reason -> rejectionProblem(host, reason))
                     .ifPresent(problems::add);
         }
@@ -172,9 +173,9 @@ record EngineCheck(
         }
         if (problems.stream().noneMatch(EngineProblem::fatal)) {
             if (installs) {
-                InstallEngine.stage(host, status, desired);
-            } else if (status.isOperational() && before.dropIn().equals(after.dropIn())) {
-                checkLogSettings(host, before.daemon(), after.daemon()).ifPresent(problems::add);
+                InstallEngine.prepareUpgrade(host, status, desired);
+            } else if (status.isOperational() && before.environmentFile().equals(after.environmentFile())) {
+                checkLogSettings(host, before.daemonJson(), after.daemonJson()).ifPresent(problems::add);
             }
         }
     }
@@ -189,19 +190,19 @@ record EngineCheck(
         if (tls.isPresent()) {
             tls.get().check(host.name(), host.facts(), host.readStatus().installed());
         }
-        boolean managesTls = tls.isPresent() || step.dropped().get(EngineSpec.TLS) instanceof Entries;
+        boolean managesTls = tls.isPresent() || step.removedSettings().get(EngineSpec.TLS) instanceof Entries;
         TlsFiles current = before.tls();
         return new EngineFiles(
                 DaemonSettings.merge(
                         managesTls
-                                ? MachineUnit.preserveStorage(current.machineDropIn(), before.daemon())
-                                : before.daemon(),
+                                ? DockerMachineDropIn.preserveStorage(current.machineDropIn(), before.daemonJson())
+                                : before.daemonJson(),
                         desired,
-                        step.dropped()),
+                        step.removedSettings()),
                 EnvironmentFile.of(host.connection()).render(desired),
                 managesTls
                         ? new TlsFiles(
-                                current.socket(), "", current.authorities(), current.certificate(), current.key())
+                                current.socketDropIn(), "", current.authorities(), current.certificate(), current.key())
                         : current);
     }
 
@@ -213,7 +214,7 @@ record EngineCheck(
     private static List<EngineProblem> validateForUpgrade(
             EngineHost host, EngineFiles before, EngineFiles after, Entries desired)
             throws RemoteException, InterruptedException {
-        Optional<String> rejection = DaemonValidation.findRejection(host.connection(), after.daemon());
+        Optional<String> rejection = DaemonValidation.findRejection(host.connection(), after.daemonJson());
         if (rejection.isEmpty()) {
             return List.of();
         }
@@ -223,11 +224,11 @@ record EngineCheck(
         }
         // The new version first starts with the current file, and a value of the wrong type is invalid in every
         // version.
-        boolean certain = rejection.get().contains("cannot unmarshal")
-                || (before.daemon().equals(after.daemon())
-                        && !DaemonKeys.KNOWN.containsAll(after.daemon().propertyNames()));
+        boolean failsOnEveryVersion = rejection.get().contains("cannot unmarshal")
+                || (before.daemonJson().equals(after.daemonJson())
+                        && !DaemonKeys.KNOWN.containsAll(after.daemonJson().propertyNames()));
         return List.of(
-                certain
+                failsOnEveryVersion
                         ? rejectionProblem(host, rejection.get())
                         : new EngineProblem(
                                 false,
@@ -274,23 +275,24 @@ record EngineCheck(
         if (!changed.contains(LOG_DRIVER) && !changed.contains(LOG_OPTS)) {
             return Optional.empty();
         }
-        List<String> offline = List.of("--network=none");
-        List<String> options = new ArrayList<>(offline);
+        List<String> noNetworkOptions = List.of("--network=none");
+        List<String> options = new ArrayList<>(noNetworkOptions);
         if (before.has(LOG_DRIVER) || after.has(LOG_DRIVER)) {
             options.add("--log-driver=" + after.path(LOG_DRIVER).asString("json-file"));
         }
         after.path(LOG_OPTS)
                 .properties()
-                .forEach(each -> options.add(
-                        "--log-opt=" + each.getKey() + "=" + each.getValue().asString("")));
+                .forEach(option -> options.add(
+                        "--log-opt=" + option.getKey() + "=" + option.getValue().asString("")));
         if (options.stream()
-                .anyMatch(each -> DaemonKeys.mayHoldCredential(each)
-                        || !context.redact(each).equals(each))) {
+                .anyMatch(option -> DaemonKeys.mayHoldCredential(option)
+                        || !context.redact(option).equals(option))) {
             return Optional.empty();
         }
         Optional<String> failure = ContainerCheck.findFailure(host, options);
         // If no container starts with the current settings either, the new ones may not be the cause.
-        return failure.isEmpty() || ContainerCheck.findFailure(host, offline).isPresent()
+        return failure.isEmpty()
+                        || ContainerCheck.findFailure(host, noNetworkOptions).isPresent()
                 ? Optional.empty()
                 : Optional.of(new EngineProblem(
                         true,
@@ -311,9 +313,9 @@ record EngineCheck(
         // The host's image may already include this version.
         if (installer.isPresent()
                 && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())
-                && !AvailableEngine.query(host, installer.get(), facts, version, false)
+                && !AvailableVersions.query(host, installer.get(), facts, version, false)
                         .isInstallable()) {
-            AvailableEngine.query(host, installer.get(), facts, version, true).check(host.name());
+            AvailableVersions.query(host, installer.get(), facts, version, true).checkAvailable(host.name());
         }
     }
 

@@ -47,7 +47,7 @@ public final class EnginePreflight {
                 .forEach(change -> changes.put(change.address(), change));
         Map<Address, List<Step>> steps =
                 plan.steps().stream().map(PlannedStep::step).collect(Collectors.groupingBy(Step::address));
-        boolean disruptive = changes.values().stream()
+        boolean changesExistingNodes = changes.values().stream()
                 .anyMatch(change -> change.address().kind().equals("node") && !(change instanceof Change.Create));
         plan.desired().forEach((engine, resource) -> {
             if (!engine.kind().equals(EngineType.KIND)) {
@@ -67,29 +67,31 @@ public final class EnginePreflight {
                                 resource.spec(),
                                 engineSteps,
                                 swarmMember,
-                                subject(engine, host),
-                                disruptive));
+                                hostToQuery(engine, host),
+                                changesExistingNodes));
             }
         });
     }
 
-    private EngineCheck.Subject subject(Address engine, @Nullable Change host) {
+    private EngineCheck.HostToQuery hostToQuery(Address engine, @Nullable Change host) {
         Observed observed = context.observed(engine.as("host"));
         if (!(observed instanceof Observed.Present)
                 || observed.isStopped()
                 || context.observed(engine) instanceof Observed.Unreachable) {
-            return EngineCheck.Subject.NO_HOST;
+            return EngineCheck.HostToQuery.NO_HOST;
         }
         if (host instanceof Change.Replace replace) {
-            return replace.differences().isEmpty() ? EngineCheck.Subject.IDENTICAL_HOST : EngineCheck.Subject.NO_HOST;
+            return replace.differences().isEmpty()
+                    ? EngineCheck.HostToQuery.IDENTICAL_HOST
+                    : EngineCheck.HostToQuery.NO_HOST;
         }
-        return EngineCheck.Subject.TARGET_HOST;
+        return EngineCheck.HostToQuery.TARGET_HOST;
     }
 
     /** Returns the hosts that {@link #findProblems} connects to. */
     public SortedSet<Address> hosts() {
         return checks.values().stream()
-                .filter(check -> check.subject() != EngineCheck.Subject.NO_HOST)
+                .filter(check -> check.hostToQuery() != EngineCheck.HostToQuery.NO_HOST)
                 .map(check -> check.engine().as("host"))
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -71,11 +71,11 @@ public final class EngineRestartWarnings implements OrderRule {
     }
 
     private static String cause(Difference difference) {
-        return switch (EngineSteps.attribute(difference)) {
+        return switch (EngineSteps.topLevelAttribute(difference)) {
             case EngineSpec.RESTART_DUE -> "a version that is installed but not running yet";
             case EngineSpec.PATCH_LEVEL -> "patch_level, if the host has to reboot";
             case "options" -> difference.path();
-            default -> EngineSteps.attribute(difference);
+            default -> EngineSteps.topLevelAttribute(difference);
         };
     }
 }

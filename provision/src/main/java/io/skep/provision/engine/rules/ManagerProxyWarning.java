@@ -79,7 +79,7 @@ public final class ManagerProxyWarning implements OrderRule {
         try {
             InetAddress address = InetAddress.ofLiteral(configured.replaceFirst("/\\d+$", ""));
             return !address.isSiteLocalAddress() && !address.isLoopbackAddress() && !address.isAnyLocalAddress();
-        } catch (IllegalArgumentException nameOrInterface) {
+        } catch (IllegalArgumentException notAnIpAddress) {
             return false;
         }
     }

@@ -3,7 +3,7 @@ package io.skep.provision.engine.simulated;
 import io.skep.provision.engine.installer.binaries.BinaryArchive;
 import io.skep.provision.engine.installer.debian.OfflinePackages;
 import io.skep.provision.engine.installer.script.InstallScript;
-import io.skep.provision.engine.simulated.SimulatedPackages.Response;
+import io.skep.provision.engine.simulated.SimulatedPackages.PackageResponse;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineVersion;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class SimulatedArchives {
      *
      * @param origin where the installed engine came from: a source keyword, or the directory of its archive or packages
      */
-    static Optional<Response> respond(String line, String origin) {
+    static Optional<PackageResponse> respond(String line, String origin) {
         if (line.contains(BinaryArchive.VERSIONS_DIRECTORY)) {
             return Optional.of(respondToArchive(line, origin));
         } else if (line.contains(OfflinePackages.PACKAGES_DIRECTORY)) {
@@ -52,7 +52,7 @@ final class SimulatedArchives {
                 : Optional.empty();
     }
 
-    private static Response respondToScript(String line, String origin) {
+    private static PackageResponse respondToScript(String line, String origin) {
         Matcher version = VERSION.matcher(line);
         if (version.find()) {
             return SimulatedPackages.installed(
@@ -67,7 +67,7 @@ final class SimulatedArchives {
                 !line.contains(InstallScript.STATUS_FILE) || origin.equals(EngineSource.SCRIPT.keyword()));
     }
 
-    private static Response respondToPackages(String line, String origin) {
+    private static PackageResponse respondToPackages(String line, String origin) {
         Matcher directory = PACKAGE_DIRECTORY.matcher(line);
         String packageDirectory = directory.find() ? directory.group() : "";
         Matcher version = PACKAGE.matcher(line);
@@ -84,7 +84,7 @@ final class SimulatedArchives {
                 !line.startsWith("test -L ") || origin.startsWith(OfflinePackages.PACKAGES_DIRECTORY));
     }
 
-    private static Response respondToArchive(String line, String origin) {
+    private static PackageResponse respondToArchive(String line, String origin) {
         Matcher install = INSTALL_COMMAND.matcher(line);
         Matcher list = LIST_COMMAND.matcher(line);
         Matcher upToDateCheck = UP_TO_DATE_CHECK.matcher(line);

@@ -31,14 +31,14 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
     private static final Map<HostFacts, SimulatedPackages> CACHE = new ConcurrentHashMap<>();
 
     /** An installed engine and the source that it came from. */
-    record Installed(String version, String origin) {}
+    record InstalledEngine(String version, String origin) {}
 
     /** The result of a command, and the engine that it installs, if any. */
-    record Response(CommandResult output, Optional<Installed> installedEngine) {}
+    record PackageResponse(CommandResult output, Optional<InstalledEngine> installedEngine) {}
 
     /** Handles a command, given the name of the source that the installed engine came from. */
     private interface CommandHandler {
-        Response handle(String origin);
+        PackageResponse handle(String origin);
     }
 
     static SimulatedPackages forHost(HostFacts facts) {
@@ -46,7 +46,7 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
     }
 
     /** Returns the response to an installer command, or empty for any other command. */
-    Optional<Response> respond(Command command, String origin) {
+    Optional<PackageResponse> respond(Command command, String origin) {
         String line = command.line();
         if (line.contains("apt update") && line.contains(AptRepository.SOURCES_FILE)) {
             return Optional.of(success(""));
@@ -85,22 +85,23 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
                 .uninstall()
                 .ifPresent(removal -> commands.put(
                         removal.line(),
-                        _ -> new Response(new CommandResult(0, "", ""), Optional.of(new Installed("", "")))));
+                        _ -> new PackageResponse(
+                                new CommandResult(0, "", ""), Optional.of(new InstalledEngine("", "")))));
         List<String> versions = installer.parseVersions(listing);
         versions.forEach(version ->
                 commands.put(installer.install(Optional.of(version), listing).line(), _ -> installed(version, source)));
         commands.put(installer.install(Optional.empty(), listing).line(), _ -> installed(versions.getFirst(), source));
     }
 
-    private static Response installed(String version, EngineSource source) {
+    private static PackageResponse installed(String version, EngineSource source) {
         return installed(upstreamVersion(version), source.keyword());
     }
 
     /** Returns the response to a successful installation. */
-    static Response installed(String version, String origin) {
-        return new Response(
+    static PackageResponse installed(String version, String origin) {
+        return new PackageResponse(
                 new CommandResult(0, "Setting up the engine (" + version + ") ...\n", ""),
-                Optional.of(new Installed(version, origin)));
+                Optional.of(new InstalledEngine(version, origin)));
     }
 
     /** Extracts the engine version from a package version in {@link #AVAILABLE_VERSIONS}. */
@@ -109,13 +110,13 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
     }
 
     /** Returns a successful response with the given output. */
-    static Response success(String text) {
-        return new Response(new CommandResult(0, text, ""), Optional.empty());
+    static PackageResponse success(String text) {
+        return new PackageResponse(new CommandResult(0, text, ""), Optional.empty());
     }
 
     /** Returns a response without output that succeeds if the condition is true. */
-    static Response exitStatus(boolean condition) {
-        return new Response(new CommandResult(condition ? 0 : 1, "", ""), Optional.empty());
+    static PackageResponse exitStatus(boolean condition) {
+        return new PackageResponse(new CommandResult(condition ? 0 : 1, "", ""), Optional.empty());
     }
 
     private static String versionListing(String name, String epoch) {

@@ -15,16 +15,16 @@ import java.util.SortedMap;
  * Simulates switching an engine between root and a rootless user. Every user exists and meets the prerequisites.
  *
  * @param files the host's files, by path; a marker file names the rootless user
- * @param stop stops the engine
+ * @param stopEngine stops the engine
  */
-record SimulatedRootless(SortedMap<String, String> files, Runnable stop) {
+record SimulatedRootless(SortedMap<String, String> files, Runnable stopEngine) {
 
     private static final Optional<CommandResult> SUCCESS = Optional.of(new CommandResult(0, "", ""));
 
     /** Maps a rootless service command to its equivalent for a root engine. Returns any other command unchanged. */
     static Command asRoot(Command command) {
-        ServiceControl user = RootlessService.CONTROL;
-        int index = List.of(user.restart(), user.reload(), user.stop(), user.journal())
+        ServiceControl rootless = RootlessService.CONTROL;
+        int index = List.of(rootless.restart(), rootless.reload(), rootless.stop(), rootless.journal())
                 .indexOf(command);
         return index < 0
                 ? command
@@ -41,14 +41,14 @@ record SimulatedRootless(SortedMap<String, String> files, Runnable stop) {
         }
         if (command.equals(RootlessService.DISABLE)) {
             if (files.remove(Rootless.MARKER_FILE) != null) {
-                stop.run();
+                stopEngine.run();
             }
             return SUCCESS;
         }
         String lastArgument = line.substring(line.lastIndexOf(' ') + 1);
         if (command.equals(RootlessService.enableCommand(lastArgument))) {
             files.put(Rootless.MARKER_FILE, lastArgument + "\n");
-            stop.run();
+            stopEngine.run();
             return SUCCESS;
         }
         List<Command> noOps = List.of(

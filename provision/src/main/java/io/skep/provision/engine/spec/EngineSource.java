@@ -46,7 +46,10 @@ public enum EngineSource {
     /** The schema of the {@code archive} and {@code script} blocks. */
     public static final Schema FILE_SCHEMA = Schema.of(
             optional(FILE, new Type.Text(), "A local file to upload, relative to the topology's directory."),
-            optional(URL, new Type.Text(), "A URL from which the host downloads the file. An alternative to the file field."),
+            optional(
+                    URL,
+                    new Type.Text(),
+                    "A URL from which the host downloads the file. An alternative to the file field."),
             optional(SHA256, new Type.Text(), "The file's expected SHA-256 checksum. A mismatch is an error."));
 
     /** The schema of the {@code bundle} block. */

@@ -77,7 +77,7 @@ public final class EngineSpec {
 
     /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */
     public static Entries removedSettings(Entries before, Entries after) {
-        TreeMap<String, Value> dropped = new TreeMap<>();
+        TreeMap<String, Value> removed = new TreeMap<>();
         before.entries().forEach((name, value) -> {
             if (NON_SETTING_ATTRIBUTES.contains(name)) {
                 return;
@@ -86,10 +86,10 @@ public final class EngineSpec {
                     ? without(inner, Values.entriesOf(after, name))
                     : after.get(name) instanceof Nothing ? value : Value.NOTHING;
             if (!(remaining instanceof Nothing) && !remaining.equals(Entries.NONE)) {
-                dropped.put(name, remaining);
+                removed.put(name, remaining);
             }
         });
-        return new Entries(dropped);
+        return new Entries(removed);
     }
 
     /** Returns the union of two specs, with maps merged by key. Values in {@code overrides} take precedence. */

@@ -39,7 +39,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        String user = Rootless.user(spec).orElse(Rootless.isRequested(spec) ? "an unprivileged user" : ROOT);
+        String user = Rootless.configuredUser(spec).orElse(Rootless.isRequested(spec) ? "an unprivileged user" : ROOT);
         return "Set up Docker Engine on " + address.label() + " to run as " + user;
     }
 
@@ -47,7 +47,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         Entries desired = context.resolve(spec);
-        Optional<String> user = Rootless.user(desired);
+        Optional<String> user = Rootless.configuredUser(desired);
         boolean userChanges = !user.equals(Rootless.readUser(host.connection()));
         EngineStatus status = host.readStatus();
         if (userChanges) {
@@ -71,7 +71,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
     private static List<String> findObstacles(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
         List<String> obstacles = new ArrayList<>();
-        Optional<String> user = Rootless.user(desired);
+        Optional<String> user = Rootless.configuredUser(desired);
         if (user.isPresent() && !host.facts().usesSystemd()) {
             obstacles.add("the host does not use systemd");
         } else if (user.isPresent()) {
@@ -84,12 +84,12 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
                 obstacles.add("it has containers that would no longer be available");
             }
         });
-        Optional<String> root = Values.textOf(desired, "data_root");
-        String owner = root.isEmpty()
+        Optional<String> dataRoot = Values.textOf(desired, "data_root");
+        String owner = dataRoot.isEmpty()
                 ? ""
-                : host.connection().look(ownerCommand(root.get())).stdout().strip();
+                : host.connection().look(ownerCommand(dataRoot.get())).stdout().strip();
         if (!owner.isEmpty() && !owner.equals(user.orElse(ROOT))) {
-            obstacles.add("its data_root " + root.orElse("") + " belongs to " + owner);
+            obstacles.add("its data_root " + dataRoot.orElse("") + " belongs to " + owner);
         }
         return obstacles;
     }

@@ -22,27 +22,28 @@ import java.util.List;
 public record ConfigureDrainedEngine(
         Address address,
         Entries spec,
-        Entries dropped,
-        @JsonProperty("renews") boolean renewCertificate) implements Step {
+        @JsonProperty("dropped") Entries removedSettings,
+        @JsonProperty("renews") boolean renewCertificate)
+        implements Step {
 
-    public ConfigureEngine configuration() {
-        return new ConfigureEngine(address, spec, dropped, renewCertificate);
+    public ConfigureEngine configureStep() {
+        return new ConfigureEngine(address, spec, removedSettings, renewCertificate);
     }
 
     @Override
     public Address target() {
-        return configuration().target();
+        return configureStep().target();
     }
 
     @Override
     public String title() {
-        return configuration().title();
+        return configureStep().title();
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         try {
-            return configuration().run(context);
+            return configureStep().run(context);
         } catch (UserError e) {
             EngineHost host = EngineHost.of(context, address);
             EngineStatus status = host.readStatus();

@@ -22,18 +22,19 @@ import java.util.Optional;
  * engine is restarted only for changes that it cannot reload. If it does not come up, the previous settings are
  * restored.
  *
- * @param dropped the settings of the previous spec that this spec no longer has
+ * @param removedSettings the settings of the previous spec that this spec no longer has
  * @param renewCertificate whether to issue a new key and certificate even if the current ones are valid
  */
 public record ConfigureEngine(
         Address address,
         Entries spec,
-        Entries dropped,
-        @JsonProperty("renews") boolean renewCertificate) implements Step {
+        @JsonProperty("dropped") Entries removedSettings,
+        @JsonProperty("renews") boolean renewCertificate)
+        implements Step {
 
     /** Creates a step that keeps the key and certificate as long as they are valid. */
-    public ConfigureEngine(Address address, Entries spec, Entries dropped) {
-        this(address, spec, dropped, false);
+    public ConfigureEngine(Address address, Entries spec, Entries removedSettings) {
+        this(address, spec, removedSettings, false);
     }
 
     @Override
@@ -60,7 +61,8 @@ public record ConfigureEngine(
         HostFacts facts = host.facts();
         tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
         // After an interrupted change the key on the host may not match the certificate, so both are renewed.
-        EngineFiles after = host.desiredFiles(before, desired, dropped, renewCertificate || status.changePending());
+        EngineFiles after =
+                host.desiredFiles(before, desired, removedSettings, renewCertificate || status.changePending());
         boolean unchanged = after.equals(before) && !status.changePending();
         if (unchanged
                 && status.isOperational()
@@ -89,7 +91,7 @@ public record ConfigureEngine(
     private static void checkPreconditions(SettingsChange change) {
         Optional<EngineProblem> problem = change.flagConflicts().stream()
                 .findFirst()
-                .or(() -> change.liveRestoreProblem().filter(_ -> PreviousEngine.inSwarm(change.status())))
+                .or(() -> change.liveRestoreProblem().filter(_ -> PreviousEngine.isInSwarm(change.status())))
                 .or(() -> change.maskedUnitProblem().filter(_ -> !change.isReloadable()));
         if (problem.isPresent()) {
             throw problem.get().toError();
@@ -126,7 +128,8 @@ public record ConfigureEngine(
         if (host.connection().run(host.service().reload()).isSuccess()) {
             return true;
         }
-        if (status.daemon().filter(running -> running.containers() > 0).isEmpty() && !PreviousEngine.inSwarm(status)) {
+        if (status.daemon().filter(running -> running.containers() > 0).isEmpty()
+                && !PreviousEngine.isInSwarm(status)) {
             return false;
         }
         String reason = host.readFailureLog();
@@ -159,7 +162,8 @@ public record ConfigureEngine(
         status.daemon().ifPresent(running -> {
             boolean storageChanges = differs(after, "data-root", running.dataRoot())
                     || differs(after, "storage-driver", running.storageDriver())
-                    || (before.daemon().has("data-root") && !after.daemon().has("data-root"));
+                    || (before.daemonJson().has("data-root")
+                            && !after.daemonJson().has("data-root"));
             boolean swarmMember = !running.swarmState().equals("inactive");
             if (storageChanges && (swarmMember || running.containers() > 0)) {
                 throw new UserError(host + ": the engine stores "
@@ -171,7 +175,7 @@ public record ConfigureEngine(
     }
 
     private static boolean differs(EngineFiles files, String key, String inUse) {
-        String configured = files.daemon().path(key).asString("");
+        String configured = files.daemonJson().path(key).asString("");
         return !configured.isEmpty() && !configured.equals(inUse);
     }
 }

@@ -85,13 +85,13 @@ public record InstallEngine(
                 Entries initialSpec = LogLimit.isOverriddenBy(
                                 HostSetup.read(host.connection()).flags(currentFiles))
                         ? desired
-                        : LogLimit.withDefault(desired, currentFiles.daemon());
+                        : LogLimit.withDefault(desired, currentFiles.daemonJson());
                 host.write(
                         host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()),
                         currentFiles);
             }
             try {
-                install(new ImageStore(host, before, desired), installer, facts, version);
+                install(new ImageStoreCheck(host, before, desired), installer, facts, version);
             } catch (UserError e) {
                 removeInitialSettings(host, before, e);
                 throw e;
@@ -110,7 +110,7 @@ public record InstallEngine(
                 || (before.isOperational() && (!alreadyInstalled || before.needsRestart()))) {
             // If an interrupted run installed the engine, the engine may have dropped out of its swarm since. The node
             // in the plan shows that it should be a member.
-            boolean swarmMember = PreviousEngine.inSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
+            boolean swarmMember = PreviousEngine.isInSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
                 verifyRunning(host, desired, version, !before.installed());
@@ -140,7 +140,7 @@ public record InstallEngine(
      * Performs the part of an upgrade that does not affect the running engine: uploads or downloads the packages and
      * checks that the version is available. Fails if the upgrade itself would fail.
      */
-    public static void stage(EngineHost host, EngineStatus status, Entries desired)
+    public static void prepareUpgrade(EngineHost host, EngineStatus status, Entries desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
         EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
@@ -150,17 +150,17 @@ public record InstallEngine(
             file.get().upload(host);
         }
         Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
-        ImageStore store = new ImageStore(host, status, desired);
+        ImageStoreCheck storeCheck = new ImageStoreCheck(host, status, desired);
         if (installer.isRetryable()) {
-            AvailableEngine cached = AvailableEngine.query(host, installer, facts, version, false);
+            AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable() && cached.tryDownload(host, "download").isEmpty()) {
-                store.checkDataPreserved(cached.versionToInstall());
+                storeCheck.checkDataPreserved(cached.versionToInstall());
                 return;
             }
         }
-        AvailableEngine updated = AvailableEngine.query(host, installer, facts, version, true);
-        updated.check(host.name());
-        store.checkDataPreserved(updated.versionToInstall());
+        AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
+        updated.checkAvailable(host.name());
+        storeCheck.checkDataPreserved(updated.versionToInstall());
         Optional<String> failure = updated.tryDownload(host, "download-again");
         if (failure.isPresent()) {
             throw new UserError(host.name() + ": the Docker Engine packages cannot be downloaded: " + failure.get());
@@ -219,31 +219,31 @@ public record InstallEngine(
                 + ", or change the engine manually");
     }
 
-    private static void install(ImageStore store, EngineInstaller installer, HostFacts facts, Optional<String> version)
+    private static void install(
+            ImageStoreCheck storeCheck, EngineInstaller installer, HostFacts facts, Optional<String> version)
             throws RemoteException, InterruptedException {
-        EngineHost host = store.host();
+        EngineHost host = storeCheck.host();
         Optional<UploadedFile> file = installer.requiredUpload();
         if (file.isPresent()) {
             file.get().upload(host);
         }
         if (installer.isRetryable()) {
-            AvailableEngine cached = AvailableEngine.query(host, installer, facts, version, false);
+            AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
-                store.checkDataPreserved(cached.versionToInstall());
+                storeCheck.checkDataPreserved(cached.versionToInstall());
                 if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
                 }
             }
         }
         // The package index can be less than a day old and still be out of date.
-        AvailableEngine updated = AvailableEngine.query(host, installer, facts, version, true);
-        updated.check(host.name());
-        store.checkDataPreserved(updated.versionToInstall());
-        CommandResult installed = runDetached(host, "install-anew", updated.installCommand());
-        if (!installed.isSuccess()) {
+        AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
+        updated.checkAvailable(host.name());
+        storeCheck.checkDataPreserved(updated.versionToInstall());
+        CommandResult result = runDetached(host, "install-anew", updated.installCommand());
+        if (!result.isSuccess()) {
             throw new RemoteException(
-                    host.name() + ": Docker Engine could not be installed: " + summarizeErrors(installed.stdout()),
-                    false);
+                    host.name() + ": Docker Engine could not be installed: " + summarizeErrors(result.stdout()), false);
         }
     }
 

@@ -68,8 +68,7 @@ public record PreloadImages(Address address, Entries spec) implements Step {
         }
         file.verify();
         String remotePath = REMOTE_DIRECTORY + "/" + contentId(archive) + ".tar";
-        Optional<String> checksum =
-                file.bundleEntry().map(inside -> inside.part().sha256());
+        Optional<String> checksum = file.bundleEntry().map(entry -> entry.part().sha256());
         if (checksum.isEmpty() || !UploadedFile.isUploaded(host, remotePath, checksum.get())) {
             host.context()
                     .progress("copying " + file.name() + ", " + BundlePart.formatMegabytes(Files.size(file.path())));

@@ -22,16 +22,16 @@ import java.util.Set;
  * The engine that a host ran before another version was installed. Used to verify the change and to roll it back.
  *
  * @param version the previous version; empty if no engine was working
- * @param inSwarm whether the engine was in a swarm
+ * @param wasInSwarm whether the engine was in a swarm
  */
-record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
+record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
 
     private static final Duration REJOIN_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Set<String> MEMBER_STATES = Set.of("active", "locked");
 
     /** Returns whether an engine reports that it is in a swarm. */
-    static boolean inSwarm(EngineStatus status) {
+    static boolean isInSwarm(EngineStatus status) {
         return status.daemon()
                 .filter(running -> MEMBER_STATES.contains(running.swarmState()))
                 .isPresent();
@@ -39,7 +39,7 @@ record PreviousEngine(EngineHost host, String version, boolean inSwarm) {
 
     /** Fails if the previous engine was in a swarm and the current one does not rejoin it in time. */
     void checkMembership() throws RemoteException, InterruptedException {
-        if (!inSwarm) {
+        if (!wasInSwarm) {
             return;
         }
         Backoff backoff = host.context().backoff(REJOIN_TIMEOUT, POLL_INTERVAL);

@@ -20,11 +20,11 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
 
     /** Returns whether the running engine can apply the change with a reload instead of a restart. */
     public boolean isReloadable() {
-        Set<String> keys = DaemonSettings.changedKeys(before.daemon(), after.daemon());
+        Set<String> keys = DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson());
         keys.removeIf(this::isAlreadyInEffect);
         return status.isOperational()
                 && !status.changePending()
-                && before.dropIn().equals(after.dropIn())
+                && before.environmentFile().equals(after.environmentFile())
                 && before.tls().equals(after.tls())
                 && DaemonSettings.isReloadable(keys);
     }
@@ -34,7 +34,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
      * not cause a restart.
      */
     private boolean isAlreadyInEffect(String key) {
-        JsonNode value = after.daemon().path(key);
+        JsonNode value = after.daemonJson().path(key);
         return switch (key) {
             case "data-root" ->
                 status.daemon()
@@ -44,7 +44,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                 status.daemon()
                         .filter(running -> running.storageDriver().equals(value.asString("")))
                         .isPresent();
-            default -> !before.daemon().has(key) && value.isContainer() && value.isEmpty();
+            default -> !before.daemonJson().has(key) && value.isContainer() && value.isEmpty();
         };
     }
 
@@ -54,7 +54,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
      */
     public List<EngineProblem> flagConflicts() {
         return setup.flags(after).stream()
-                .filter(flag -> after.daemon().has(flag.key()))
+                .filter(flag -> after.daemonJson().has(flag.key()))
                 .map(flag -> new EngineProblem(
                         true,
                         host,
@@ -68,7 +68,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
     /** Returns a problem if {@code live-restore} is enabled, which is incompatible with swarm mode. */
     public Optional<EngineProblem> liveRestoreProblem() {
         String consequence = ", and an engine with live-restore cannot start in or join a swarm";
-        if (after.daemon().path(LIVE_RESTORE).asBoolean(false)) {
+        if (after.daemonJson().path(LIVE_RESTORE).asBoolean(false)) {
             return Optional.of(new EngineProblem(
                     true,
                     host,

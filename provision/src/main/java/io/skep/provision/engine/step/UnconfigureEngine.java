@@ -42,11 +42,11 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
         EngineHost host = EngineHost.of(context, address);
         EngineStatus status = host.readStatus();
         EngineFiles before = host.readFiles();
-        TreeMap<String, Value> dropped = new TreeMap<>(spec.entries());
-        dropped.keySet().removeAll(STORAGE_ATTRIBUTES);
+        TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
+        removedSettings.keySet().removeAll(STORAGE_ATTRIBUTES);
         // Keep the features, because one of them selects the image store.
-        dropped.put("options", Values.entriesOf(spec, "options").with("features", Value.NOTHING));
-        EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(dropped), false);
+        removedSettings.put("options", Values.entriesOf(spec, "options").with("features", Value.NOTHING));
+        EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(removedSettings), false);
         if (!after.equals(before)) {
             after.write(host.connection(), before);
         }

@@ -165,12 +165,12 @@ public final class Authentication {
                             + "; set password = var.NAME in the driver block"
                     : noPasswords + "; set key in the driver block";
         }
-        String refused = "authentication failed for " + user + " with " + tried + "; ";
+        String failurePrefix = "authentication failed for " + user + " with " + tried + "; ";
         if (!keyOffered) {
-            return refused + "check user and password in the driver block"
+            return failurePrefix + "check user and password in the driver block"
                     + (user.equals("root") ? ", and PermitRootLogin on the host" : "");
         }
-        return refused + "check user and key in the driver block, or add the public key to ~" + user
+        return failurePrefix + "check user and key in the driver block, or add the public key to ~" + user
                 + "/.ssh/authorized_keys on the host"
                 + (user.equals("root") ? ", which must also allow root to log in (PermitRootLogin)" : "")
                 + (!passwordOffered && skippedMethods.contains("password") ? "; " + noPasswords : "");

@@ -29,7 +29,7 @@ import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 public final class HostKeyCheck implements HostKeyVerifier {
 
     /** A known key and the location that it came from. */
-    private record KnownKey(String fingerprint, Optional<String> type, String location, KnownHostsFile.Marker mark) {}
+    private record KnownKey(String fingerprint, Optional<String> type, String location, KnownHostsFile.Marker marker) {}
 
     /**
      * The signature algorithms for an RSA host key. {@code ssh-rsa} takes effect only if legacy algorithms are allowed,
@@ -59,10 +59,10 @@ public final class HostKeyCheck implements HostKeyVerifier {
         algorithms.addAll(allowedAlgorithms);
         if (allowedAlgorithms.isEmpty()) {
             knownKeys.stream()
-                    .filter(key -> key.mark == Marker.HOST)
+                    .filter(key -> key.marker == Marker.HOST)
                     .flatMap(key -> key.type.stream())
                     .forEach(this::addAlgorithm);
-            if (knownKeys.stream().anyMatch(key -> key.mark == Marker.AUTHORITY)) {
+            if (knownKeys.stream().anyMatch(key -> key.marker == Marker.AUTHORITY)) {
                 algorithms.addAll(CERTIFICATE_ALGORITHMS);
             }
         }
@@ -96,15 +96,15 @@ public final class HostKeyCheck implements HostKeyVerifier {
         String type = KeyType.fromKey(hostKey).toString();
         rejectionMessage = certificate.isPresent()
                         && !revoked
-                        && knownKeys.stream().anyMatch(entry -> entry.mark == Marker.AUTHORITY)
+                        && knownKeys.stream().anyMatch(entry -> entry.marker == Marker.AUTHORITY)
                 ? Optional.of(describeRejection(certificate.get()))
                 : Optional.of(describeRejection(type, offered, revoked));
         return false;
     }
 
-    private boolean isListed(Marker mark, String fingerprint) {
+    private boolean isListed(Marker marker, String fingerprint) {
         return knownKeys.stream()
-                .anyMatch(entry -> entry.mark == mark && Fingerprint.matches(entry.fingerprint, fingerprint));
+                .anyMatch(entry -> entry.marker == marker && Fingerprint.matches(entry.fingerprint, fingerprint));
     }
 
     private String describeRejection(HostCertificate certificate) {
@@ -200,7 +200,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
                         Fingerprint.of(Base64.getDecoder().decode(line.key())),
                         Optional.of(line.type()),
                         location,
-                        line.marker()));
+                        line.parseMarker()));
             }
             return List.copyOf(keys);
         } catch (IOException e) {

@@ -17,12 +17,12 @@ public final class SafeAlgorithms {
     private SafeAlgorithms() {}
 
     public static DefaultConfig config() {
-        EllipticCurveNames.ensureRegistered();
+        EcdsaAliasProvider.ensureRegistered();
         DefaultConfig config = new DefaultConfig();
-        config.setKeyExchangeFactories(strong(config.getKeyExchangeFactories()));
-        config.setCipherFactories(strong(config.getCipherFactories()));
-        config.setMACFactories(strong(config.getMACFactories()));
-        config.setKeyAlgorithms(strong(config.getKeyAlgorithms()));
+        config.setKeyExchangeFactories(onlyStrong(config.getKeyExchangeFactories()));
+        config.setCipherFactories(onlyStrong(config.getCipherFactories()));
+        config.setMACFactories(onlyStrong(config.getMACFactories()));
+        config.setKeyAlgorithms(onlyStrong(config.getKeyAlgorithms()));
         config.setVersion("skep");
         return config;
     }
@@ -32,7 +32,7 @@ public final class SafeAlgorithms {
      * nothing better is available.
      */
     public static DefaultConfig withLegacy() {
-        EllipticCurveNames.ensureRegistered();
+        EcdsaAliasProvider.ensureRegistered();
         DefaultConfig defaults = new DefaultConfig();
         DefaultConfig config = config();
         config.setKeyExchangeFactories(weakLast(defaults.getKeyExchangeFactories()));
@@ -43,12 +43,12 @@ public final class SafeAlgorithms {
     }
 
     private static <T> List<Factory.Named<T>> weakLast(List<Factory.Named<T>> factories) {
-        List<Factory.Named<T>> sorted = new ArrayList<>(strong(factories));
+        List<Factory.Named<T>> sorted = new ArrayList<>(onlyStrong(factories));
         factories.stream().filter(factory -> !isStrong(factory.getName())).forEach(sorted::add);
         return sorted;
     }
 
-    private static <T> List<Factory.Named<T>> strong(List<Factory.Named<T>> factories) {
+    private static <T> List<Factory.Named<T>> onlyStrong(List<Factory.Named<T>> factories) {
         return factories.stream().filter(factory -> isStrong(factory.getName())).toList();
     }
 

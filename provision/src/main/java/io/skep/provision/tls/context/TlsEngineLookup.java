@@ -52,13 +52,14 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
                             .orElse(" Hosts with TLS enabled: " + String.join(", ", endpoints.keySet()) + "."));
         }
         String clientName = resolveClient(state, client);
-        Path files = certificateDirectory(clientName);
-        if (new ClientFiles(files).isOutdated(state, Address.of(ClientType.KIND, clientName))) {
-            warnings.accept("Warning: The certificates in " + displayPath.apply(files) + " are out of date: the CA was"
+        Path clientDirectory = certificateDirectory(clientName);
+        if (new ClientFiles(clientDirectory).isOutdated(state, Address.of(ClientType.KIND, clientName))) {
+            warnings.accept("Warning: The certificates in " + displayPath.apply(clientDirectory)
+                    + " are out of date: the CA was"
                     + " rotated or the certificate was renewed on another machine. Copy .skep/tls from that machine, or run"
                     + " `skep state rekey` there with a passphrase: an encrypted state carries its keys.");
         }
-        return new TlsEngine(name, clientName, endpoint, files);
+        return new TlsEngine(name, clientName, endpoint, clientDirectory);
     }
 
     /** Returns whether the state has both the client and an engine with TLS enabled on the named host. */
@@ -98,8 +99,8 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     /** Returns the name of the host that the argument refers to. The argument is a host name or a resource address. */
     private static String resolveHostName(State state, String requested) {
         return state.resources().values().stream()
-                .filter(each -> each.address().toString().equals(requested))
-                .map(each -> hostName(each.address(), each.outputs()))
+                .filter(resource -> resource.address().toString().equals(requested))
+                .map(resource -> hostName(resource.address(), resource.outputs()))
                 .findFirst()
                 .orElse(requested);
     }

@@ -59,7 +59,7 @@ class RealUntidyHostTest {
             host.exec(CUSTOMIZE_HOST);
             EngineHost engine = EngineHost.of(context, ENGINE);
 
-            InstallEngine.stage(engine, engine.readStatus(), Entries.NONE);
+            InstallEngine.prepareUpgrade(engine, engine.readStatus(), Entries.NONE);
             assertThat(host.exec("ls /var/cache/apt/archives; command -v dockerd || echo absent"))
                     .contains("docker.io_")
                     .endsWith("absent");

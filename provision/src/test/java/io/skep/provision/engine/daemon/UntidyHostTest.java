@@ -178,7 +178,7 @@ class UntidyHostTest {
         old.host.stub("--download-only", 100, "E: Failed to fetch http://m/docker.io.deb 404\n");
         EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
 
-        assertThatThrownBy(() -> InstallEngine.stage(
+        assertThatThrownBy(() -> InstallEngine.prepareUpgrade(
                         host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10"))))
                 .hasMessageContainingAll("cannot be downloaded", "docker.io.deb 404");
         assertThat(host.readStatus().binaryVersion()).isEqualTo("19.03.1");

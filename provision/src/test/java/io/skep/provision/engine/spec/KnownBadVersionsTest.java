@@ -15,7 +15,7 @@ class KnownBadVersionsTest {
 
     @Test
     void every_entry_has_a_date_a_source_and_a_description() {
-        assertThat(KnownBadVersions.all()).isNotEmpty().allSatisfy(bad -> {
+        assertThat(KnownBadVersion.all()).isNotEmpty().allSatisfy(bad -> {
             assertThat(bad.version()).matches("\\d+(\\.\\d+)*");
             assertThat(bad.date()).matches("20\\d\\d-\\d\\d-\\d\\d");
             assertThat(bad.source()).startsWith("https://");
@@ -26,14 +26,14 @@ class KnownBadVersionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"28.2", "28.2.2", "28.2.2+dfsg1-1", "5:28.2.1-1~debian.12~bookworm", "~> 28.2.1"})
     void finds_a_bad_version_in_any_notation(String version) {
-        assertThat(KnownBadVersions.find(version))
+        assertThat(KnownBadVersion.find(version))
                 .hasValueSatisfying(bad -> assertThat(bad.version()).isEqualTo("28.2"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"28", "28.20", "28.3.0", "20.10.24", "~> 28.2", ""})
     void does_not_flag_other_versions(String version) {
-        assertThat(KnownBadVersions.find(version)).isEmpty();
+        assertThat(KnownBadVersion.find(version)).isEmpty();
     }
 
     @Test

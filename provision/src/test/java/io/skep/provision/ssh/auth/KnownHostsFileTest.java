@@ -38,7 +38,7 @@ class KnownHostsFileTest {
                 .extracting(KnownHostsFile.Line::number)
                 .containsExactly(3, 5, 6);
         assertThat(file.linesFor("alpha", 22))
-                .extracting(KnownHostsFile.Line::marker)
+                .extracting(KnownHostsFile.Line::parseMarker)
                 .containsExactly(
                         KnownHostsFile.Marker.HOST, KnownHostsFile.Marker.AUTHORITY, KnownHostsFile.Marker.REVOKED);
     }

@@ -7,10 +7,10 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Items;
-import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,35 +117,36 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
             throw reject("Invalid character", "A value must not contain the character NUL.", range);
         }
         String tag = scalar.getTag().orElse("");
-        Kind kind = !scalar.isPlain() || tag.equals(STRING_TAG) || tag.equals("!") ? Kind.TEXT : resolveKind(text);
-        String normalized = kind == Kind.BOOLEAN ? text.toLowerCase(Locale.ROOT) : text;
-        return new Scalar(normalized, kind, range, mergeMode(tag, scalar));
+        ScalarKind kind =
+                !scalar.isPlain() || tag.equals(STRING_TAG) || tag.equals("!") ? ScalarKind.TEXT : resolveKind(text);
+        String normalized = kind == ScalarKind.BOOLEAN ? text.toLowerCase(Locale.ROOT) : text;
+        return new Scalar(normalized, kind, range, mergeTag(tag, scalar));
     }
 
-    private static Kind resolveKind(String text) {
+    private static ScalarKind resolveKind(String text) {
         if (NULL_PATTERN.matcher(text).matches()) {
-            return Kind.NULL;
+            return ScalarKind.NULL;
         }
         if (BOOLEAN_PATTERN.matcher(text).matches()) {
-            return Kind.BOOLEAN;
+            return ScalarKind.BOOLEAN;
         }
         if (TIMESTAMP_PATTERN.matcher(text).matches()) {
-            return Kind.TIMESTAMP;
+            return ScalarKind.TIMESTAMP;
         }
-        return YamlNumber.parse(text).isPresent() ? Kind.NUMBER : Kind.TEXT;
+        return YamlNumber.parse(text).isPresent() ? ScalarKind.NUMBER : ScalarKind.TEXT;
     }
 
     @Override
     protected YamlNode sequence(CollectionStartEvent start, SourceRange range) {
-        MergeTag mergeMode = mergeMode(start.getTag().orElse(""), start);
+        MergeTag mergeTag = mergeTag(start.getTag().orElse(""), start);
         List<YamlNode> items = new ArrayList<>();
         readItems(items::add);
-        return new Items(items, range, mergeMode);
+        return new Items(items, range, mergeTag);
     }
 
     @Override
     protected YamlNode mapping(CollectionStartEvent start, SourceRange range) {
-        MergeTag mergeMode = mergeMode(start.getTag().orElse(""), start);
+        MergeTag mergeTag = mergeTag(start.getTag().orElse(""), start);
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         List<Mapping> merged = new ArrayList<>();
         readEntries((key, keyNode, value) -> {
@@ -160,7 +161,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
         });
         // Explicit keys override merged keys, and earlier merged mappings override later ones.
         merged.forEach(base -> base.entries().forEach(entries::putIfAbsent));
-        return new Mapping(entries, range, mergeMode);
+        return new Mapping(entries, range, mergeTag);
     }
 
     private List<Mapping> mergeSources(YamlNode value) {
@@ -174,7 +175,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
         return sources;
     }
 
-    private MergeTag mergeMode(String tag, Event event) {
+    private MergeTag mergeTag(String tag, Event event) {
         return switch (tag) {
             case "!reset" -> MergeTag.RESET;
             case "!override" -> MergeTag.OVERRIDE;

@@ -31,7 +31,7 @@ public sealed interface YamlNode {
     }
 
     /** The kinds of a scalar, as Docker's YAML parser resolves them. */
-    enum Kind {
+    enum ScalarKind {
         TEXT,
         NUMBER,
         TIMESTAMP,
@@ -109,25 +109,25 @@ public sealed interface YamlNode {
     }
 
     /** A YAML scalar. Its text is as written, with quotes and escapes resolved. */
-    record Scalar(String text, Kind kind, SourceRange range, MergeTag mergeTag) implements YamlNode {
-        public Scalar(String text, Kind kind, SourceRange range) {
+    record Scalar(String text, ScalarKind kind, SourceRange range, MergeTag mergeTag) implements YamlNode {
+        public Scalar(String text, ScalarKind kind, SourceRange range) {
             this(text, kind, range, MergeTag.NONE);
         }
     }
 
     /** Creates a string scalar at a location. */
     static Scalar stringScalar(String text, SourceRange range) {
-        return new Scalar(text, Kind.TEXT, range);
+        return new Scalar(text, ScalarKind.TEXT, range);
     }
 
     /** Returns whether a value is YAML's null. */
     static boolean isNull(YamlNode value) {
-        return value instanceof Scalar scalar && scalar.kind() == Kind.NULL;
+        return value instanceof Scalar scalar && scalar.kind() == ScalarKind.NULL;
     }
 
     /** Returns the text of a scalar, or empty for null, a mapping or a sequence. */
     static Optional<String> text(YamlNode value) {
-        return value instanceof Scalar scalar && scalar.kind() != Kind.NULL
+        return value instanceof Scalar scalar && scalar.kind() != ScalarKind.NULL
                 ? Optional.of(scalar.text())
                 : Optional.empty();
     }

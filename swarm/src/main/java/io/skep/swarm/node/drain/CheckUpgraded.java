@@ -110,9 +110,9 @@ public record CheckUpgraded(Address address, String observe) implements Step {
         }
         return ReplicaWaiter.readStatuses(context).stream()
                 .filter(ReplicaStatus::isDegraded)
-                .filter(each -> !wasDegraded(snapshot, each.id()))
+                .filter(service -> !wasDegraded(snapshot, service.id()))
                 .findFirst()
-                .map(each -> "service " + each.describe());
+                .map(service -> "service " + service.describe());
     }
 
     private boolean hadOverlayConnectivity(ApplyContext context) {

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A replicated service that has running tasks on nodes that are about to be drained. */
 record DisplacedService(ReplicaStatus status, JsonNode spec) {
 
-    static List<DisplacedService> from(EngineReader manager, ReadContext context, Collection<String> nodeIds)
+    static List<DisplacedService> findAll(EngineReader manager, ReadContext context, Collection<String> nodeIds)
             throws RemoteException, InterruptedException {
         List<ReplicaStatus> statuses = ReplicaStatus.of(manager, context);
         List<DisplacedService> displaced = new ArrayList<>();
@@ -34,7 +34,7 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
     /**
      * Returns why the service would lose tasks if only the given nodes remained, or empty if they have enough capacity.
      */
-    Optional<String> refusal(List<ObjectNode> remaining) {
+    Optional<String> refusalReason(List<ObjectNode> remaining) {
         Placement placement = Placement.of(spec);
         long capacity = placement.maxTasks(remaining);
         return capacity < Math.min(status.totalRunning(), status.replicas())
@@ -44,7 +44,7 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
     }
 
     /** Returns why draining these nodes would permanently stop tasks of the service, or empty if it would not. */
-    Optional<String> loss(Collection<String> nodeIds) {
+    Optional<String> lossReason(Collection<String> nodeIds) {
         return nodeIds.stream().flatMap(node -> status.lossOn(node).stream()).findFirst();
     }
 

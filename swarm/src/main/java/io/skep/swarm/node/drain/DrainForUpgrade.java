@@ -71,8 +71,8 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
         }
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
                 .evacuate(context, id.get(), PreDrainSnapshot.required(context, address))
-                .forEach(each -> context.progress("warning: service " + each.describe() + " until " + address.label()
-                        + " is back, because no other node can run its tasks"));
+                .forEach(service -> context.progress("warning: service " + service.describe() + " until "
+                        + address.label() + " is back, because no other node can run its tasks"));
         if (NodeDocument.isManager(entry.get())) {
             // Check again, because another manager may have become unreachable during the drain.
             Quorum.awaitQuorumWithout(context, address.label(), id.get());

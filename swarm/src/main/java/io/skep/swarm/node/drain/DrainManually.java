@@ -82,13 +82,13 @@ public record DrainManually(
                     address.label()
                             + " was restored to its previous availability, because no other node can run its tasks: "
                             + unschedulable.stream()
-                                    .map(each -> "service " + each.describe())
+                                    .map(service -> "service " + service.describe())
                                     .collect(Collectors.joining(", "))
                             + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
                     TaskEvacuation.REFUSED);
         }
-        unschedulable.forEach(each ->
-                context.progress("warning: service " + each.describe() + " while " + address.label() + " is drained"));
+        unschedulable.forEach(service -> context.progress(
+                "warning: service " + service.describe() + " while " + address.label() + " is drained"));
         return PreDrainSnapshot.cleared().overlaidWith(ManualDrain.at(context.now()));
     }
 }

@@ -28,15 +28,18 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param nodes all nodes as the managers report them
  * @param selected the IDs of the selected nodes, by their addresses of kind {@code node}
- * @param refusals the reasons why draining all selected nodes would leave a service short of tasks; empty if it would
+ * @param refusalReasons the reasons why draining all selected nodes would leave a service short of tasks; empty if it would
  *     not
  * @param warnings warnings about the data that tasks would leave behind on the selected nodes
  */
 public record DrainOperations(
-        List<ObjectNode> nodes, SortedMap<Address, String> selected, List<String> refusals, List<Diagnostic> warnings) {
+        List<ObjectNode> nodes,
+        SortedMap<Address, String> selected,
+        List<String> refusalReasons,
+        List<Diagnostic> warnings) {
     public DrainOperations {
         nodes = List.copyOf(nodes);
-        refusals = List.copyOf(refusals);
+        refusalReasons = List.copyOf(refusalReasons);
         warnings = List.copyOf(warnings);
     }
 
@@ -57,18 +60,21 @@ public record DrainOperations(
                             .orElseThrow(() -> new UserError(host.label() + " is not a node of the swarm.")));
         }
         List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
-        List<DisplacedService> displaced = DisplacedService.from(manager, context, selected.values());
+        List<DisplacedService> displaced = DisplacedService.findAll(manager, context, selected.values());
         List<ObjectNode> remaining = excluding(nodes, selected.values());
-        List<String> refusals = noOtherNodeReason(nodes, selected.values())
+        List<String> refusalReasons = noOtherNodeReason(nodes, selected.values())
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
                         .flatMap(service ->
-                                service.refusal(remaining).or(() -> service.loss(selected.values())).stream())
+                                service
+                                        .refusalReason(remaining)
+                                        .or(() -> service.lossReason(selected.values()))
+                                        .stream())
                         .toList());
         return new DrainOperations(
                 nodes,
                 selected,
-                refusals,
+                refusalReasons,
                 displaced.stream()
                         .flatMap(service -> service.warning(remaining).stream())
                         .toList());
@@ -85,10 +91,10 @@ public record DrainOperations(
      */
     public List<Address> nodesToChange(String availability, ReadContext context) {
         return selected.entrySet().stream()
-                .filter(each -> PreDrainSnapshot.fromOutputs(context.outputs(each.getKey()))
+                .filter(selectedNode -> PreDrainSnapshot.fromOutputs(context.outputs(selectedNode.getKey()))
                                 .isPresent()
                         || nodes.stream()
-                                .filter(node -> node.path("ID").asString("").equals(each.getValue()))
+                                .filter(node -> node.path("ID").asString("").equals(selectedNode.getValue()))
                                 .noneMatch(node -> node.path("Spec")
                                         .path("Availability")
                                         .asString("")

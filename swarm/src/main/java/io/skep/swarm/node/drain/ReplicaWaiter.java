@@ -55,7 +55,8 @@ final class ReplicaWaiter {
                 readStatuses(context).stream().filter(condition.negate()).toList();
         lastPending = pending;
         boolean unschedulable = !pending.isEmpty()
-                && pending.stream().allMatch(each -> each.schedulingError().isPresent());
+                && pending.stream()
+                        .allMatch(service -> service.schedulingError().isPresent());
         Instant now = context.now();
         unschedulableSince = unschedulable ? Optional.of(unschedulableSince.orElse(now)) : Optional.empty();
         boolean gracePeriodOver = unschedulableSince
@@ -65,7 +66,9 @@ final class ReplicaWaiter {
     }
 
     private String describePending() {
-        return lastPending.stream().map(each -> "; service " + each.describe()).collect(Collectors.joining());
+        return lastPending.stream()
+                .map(service -> "; service " + service.describe())
+                .collect(Collectors.joining());
     }
 
     static List<ReplicaStatus> readStatuses(ApplyContext context) throws RemoteException, InterruptedException {

@@ -65,8 +65,8 @@ public record SnapshotServices(Address address) implements Step {
         List<ReplicaStatus> services = Managers.execute(context, manager -> ReplicaStatus.of(manager, context));
         services.stream()
                 .filter(ReplicaStatus::isDegraded)
-                .forEach(each -> context.progress(
-                        "warning: service " + each.describe() + " even before " + address.label() + " is drained"));
+                .forEach(service -> context.progress(
+                        "warning: service " + service.describe() + " even before " + address.label() + " is drained"));
         return PreDrainSnapshot.of(
                         id.get(),
                         availability,
@@ -82,27 +82,27 @@ public record SnapshotServices(Address address) implements Step {
      */
     private SortedSet<String> degradedServicesOn(ApplyContext context, String id)
             throws RemoteException, InterruptedException {
-        TreeSet<String> services = new TreeSet<>();
+        TreeSet<String> serviceIds = new TreeSet<>();
         List<ObjectNode> tasks = Managers.execute(
                 context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
         for (ObjectNode task : tasks) {
             if (ACTIVE_DESIRED_STATES.contains(task.path("DesiredState").asString(""))
                     && !ReplicaStatus.isRunning(task)) {
-                String service = task.path("ServiceID").asString("");
-                if (services.add(service)) {
+                String serviceId = task.path("ServiceID").asString("");
+                if (serviceIds.add(serviceId)) {
                     context.progress(
-                            "warning: a task of " + describeService(context, service) + " on " + address.label()
+                            "warning: a task of " + describeService(context, serviceId) + " on " + address.label()
                                     + " is " + ReplicaStatus.describeTask(task) + " even before the node is drained");
                 }
             }
         }
-        return services;
+        return serviceIds;
     }
 
-    private static String describeService(ApplyContext context, String service)
+    private static String describeService(ApplyContext context, String serviceId)
             throws RemoteException, InterruptedException {
-        return Managers.execute(context, manager -> manager.find(ApiPath.to("/services", service)))
-                .map(found -> "service " + found.path("Spec").path("Name").asString(service))
-                .orElse("service " + service);
+        return Managers.execute(context, manager -> manager.find(ApiPath.to("/services", serviceId)))
+                .map(found -> "service " + found.path("Spec").path("Name").asString(serviceId))
+                .orElse("service " + serviceId);
     }
 }

@@ -28,10 +28,10 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
      * unchanged.
      */
     void scaleUp(ApplyContext context) throws RemoteException, InterruptedException {
-        for (ReplicaStatus each : services) {
-            long extra = each.runningOn(nodeId);
-            context.progress("scaling up service " + each.name() + " by " + extra + " before the node is drained");
-            updateReplicas(context, each, (replicas, labels) -> {
+        for (ReplicaStatus service : services) {
+            long extra = service.runningOn(nodeId);
+            context.progress("scaling up service " + service.name() + " by " + extra + " before the node is drained");
+            updateReplicas(context, service, (replicas, labels) -> {
                 if (labels.has(labelKey())) {
                     return replicas;
                 }
@@ -43,7 +43,7 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
 
     /** Returns whether the service is part of this surge. */
     boolean includes(ReplicaStatus service) {
-        return services.stream().anyMatch(each -> each.id().equals(service.id()));
+        return services.stream().anyMatch(included -> included.id().equals(service.id()));
     }
 
     /**
@@ -51,8 +51,8 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
      * running.
      */
     void scaleDown(ApplyContext context) throws RemoteException, InterruptedException {
-        for (ReplicaStatus each : services) {
-            updateReplicas(context, each, (replicas, labels) -> {
+        for (ReplicaStatus service : services) {
+            updateReplicas(context, service, (replicas, labels) -> {
                 long extra = labels.path(labelKey()).asLong(0);
                 labels.remove(labelKey());
                 return replicas - extra;

@@ -34,7 +34,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
         leftoverSurge(context, nodeId).scaleDown(context);
         List<ReplicaStatus> servicesOnNode =
                 Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
-                        .filter(each -> each.runningOn(nodeId) > 0)
+                        .filter(service -> service.runningOn(nodeId) > 0)
                         .toList();
         Surge extraTasks =
                 new Surge(nodeId, servicesOnNode.stream().filter(this::maySurge).toList());
@@ -60,7 +60,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
     /** Returns the surge that an interrupted run started and did not undo. */
     static Surge leftoverSurge(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
         List<ReplicaStatus> labeled = Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
-                .filter(each -> each.surges().containsKey(nodeId))
+                .filter(service -> service.surges().containsKey(nodeId))
                 .toList();
         return new Surge(nodeId, labeled);
     }
@@ -96,7 +96,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
                             status -> !extraTasks.includes(status)
                                     || status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
             if (!unschedulable.isEmpty()) {
-                throw refusal(unschedulable.getFirst());
+                throw noCapacityError(unschedulable.getFirst());
             }
         } catch (RemoteException e) {
             extraTasks.scaleDown(context);
@@ -105,7 +105,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
         }
     }
 
-    private RemoteException refusal(ReplicaStatus service) {
+    private RemoteException noCapacityError(ReplicaStatus service) {
         String message = address.label() + " was not drained: service " + service.name()
                 + " starts new tasks first, but no other node can run an extra task"
                 + service.schedulingError().map(reason -> " (" + reason + ")").orElse("")

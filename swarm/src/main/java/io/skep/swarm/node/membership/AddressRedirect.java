@@ -28,10 +28,10 @@ final class AddressRedirect {
 
     /** Removes all redirect rules from the host. */
     static void removeAll(Connection host) throws RemoteException, InterruptedException {
-        for (String tool : List.of("iptables", "ip6tables")) {
+        for (String executable : List.of("iptables", "ip6tables")) {
             // If the kernel or the system has no such table, there is no rule to remove.
-            for (Command delete :
-                    deleteCommands(tool, host.look(listCommand(tool)).stdout())) {
+            for (Command delete : deleteCommands(
+                    executable, host.look(listCommand(executable)).stdout())) {
                 if (!host.run(delete).isSuccess()) {
                     throw new RemoteException("could not remove an iptables rule: " + delete.line(), true);
                 }
@@ -39,7 +39,7 @@ final class AddressRedirect {
         }
     }
 
-    static Command ruleCommand(String verb, StaleAddress stale, boolean mutating) {
+    static Command ruleCommand(String operation, StaleAddress stale, boolean mutating) {
         boolean ipv6 = stale.advertised().contains(":");
         String destination = ipv6 ? "[" + stale.current() + "]:" + stale.port() : stale.current() + ":" + stale.port();
         List<String> args = List.of(
@@ -48,7 +48,7 @@ final class AddressRedirect {
                 LOCK_WAIT_SECONDS,
                 "-t",
                 "nat",
-                verb,
+                operation,
                 "OUTPUT",
                 "-p",
                 "tcp",
@@ -67,18 +67,18 @@ final class AddressRedirect {
         return command(args, mutating);
     }
 
-    static Command listCommand(String tool) {
-        return command(List.of(tool, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), false);
+    static Command listCommand(String executable) {
+        return command(List.of(executable, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-S", "OUTPUT"), false);
     }
 
     /**
      * Returns the commands that delete skep's rules, given the output of {@code iptables -S}, which lists each rule as
      * the arguments that create it.
      */
-    static List<Command> deleteCommands(String tool, String listing) {
+    static List<Command> deleteCommands(String executable, String listing) {
         List<Command> commands = new ArrayList<>();
         listing.lines().filter(line -> line.contains(RULE_COMMENT)).forEach(line -> {
-            List<String> args = new ArrayList<>(List.of(tool, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-D"));
+            List<String> args = new ArrayList<>(List.of(executable, "-w", LOCK_WAIT_SECONDS, "-t", "nat", "-D"));
             // Each line is "-A OUTPUT ...". No argument in skep's rules contains a space.
             args.addAll(List.of(line.strip().replace("\"", "").split("\\s+", -1)).stream()
                     .skip(1)

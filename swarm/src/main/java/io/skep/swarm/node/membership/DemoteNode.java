@@ -56,7 +56,7 @@ public record DemoteNode(
         if (quorum.isLastManager()) {
             return handleLastManager(context);
         }
-        if (quorum.manager()) {
+        if (quorum.departingIsManager()) {
             Managers.execute(
                     context,
                     manager -> manager.updateSpec(

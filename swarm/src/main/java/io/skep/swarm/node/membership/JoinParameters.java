@@ -66,8 +66,8 @@ record JoinParameters(JoinToken token, List<String> managers) {
 
     /** Returns the body of {@code POST /swarm/join}. */
     ObjectNode joinRequest(NodeAddresses addresses, String availability) {
-        ObjectNode document = addresses.document();
-        DocumentWriter.list(document, "RemoteAddrs", managers);
+        ObjectNode document = addresses.toRequestBody();
+        DocumentWriter.putList(document, "RemoteAddrs", managers);
         document.put("JoinToken", token.reveal());
         document.put("Availability", availability);
         return document;

@@ -59,16 +59,16 @@ public record LeaveSwarm(
         }
         EngineApi engine = HostEngines.api(context, address);
         Membership membership = before.get();
-        if (membership.manager() && isDemoted(context, storedId.get())) {
+        if (membership.isManager() && isDemoted(context, storedId.get())) {
             membership = context.poll(
                     DEMOTION_TIMEOUT,
                     address.label() + ": the demoted node did not stop acting as a manager",
-                    () -> Optional.of(Membership.of(engine)).filter(current -> !current.manager()));
+                    () -> Optional.of(Membership.of(engine)).filter(current -> !current.isManager()));
         }
-        if (membership.manager()) {
+        if (membership.isManager()) {
             checkLastManagerMayLeave(context, engine, storedId.get());
         }
-        boolean force = membership.manager() || !membership.isActive();
+        boolean force = membership.isManager() || !membership.isActive();
         engine.post(ApiPath.to("/swarm/leave").with("force", Boolean.toString(force)));
         return Entries.NONE;
     }

@@ -78,17 +78,18 @@ public record RemoveBrokenJoin(Address address) implements Step {
     public static List<ObjectNode> findOrphans(
             EngineReader manager, ReadContext context, Address node, String currentNodeId)
             throws RemoteException, InterruptedException {
-        String host = Values.textOf(context.outputs(node.as("host")), "name").orElseGet(() -> node.label());
+        String hostname =
+                Values.textOf(context.outputs(node.as("host")), "name").orElseGet(() -> node.label());
         Set<String> knownIds = new TreeSet<>(Set.of(currentNodeId));
         context.outputs("node").forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(knownIds::add));
         return manager.list(ApiPath.to("/nodes")).stream()
-                .filter(entry -> isOrphanOf(entry, host)
+                .filter(entry -> isOrphanOf(entry, hostname)
                         && !knownIds.contains(entry.path("ID").asString("")))
                 .toList();
     }
 
-    private static boolean isOrphanOf(ObjectNode entry, String host) {
-        return entry.path("Description").path("Hostname").asString("").equals(host)
+    private static boolean isOrphanOf(ObjectNode entry, String hostname) {
+        return entry.path("Description").path("Hostname").asString("").equals(hostname)
                 && !NodeDocument.state(entry).equals("ready")
                 && entry.path("Spec").path("Labels").isEmpty();
     }

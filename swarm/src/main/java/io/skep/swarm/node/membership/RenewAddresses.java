@@ -62,20 +62,23 @@ public record RenewAddresses(Address address) implements Step {
         boolean promoteStandIn = !NodeDocument.isManager(staleManager.getObject(NodeDocument.path(standInId)));
         if (promoteStandIn) {
             setRole(staleManager, standInId, NodeDocument.MANAGER);
-            await(context, address, () -> nodeIfMatches(staleManager, standInId, NodeDocument::isReachable));
+            awaitRoleChange(context, address, () -> nodeIfMatches(staleManager, standInId, NodeDocument::isReachable));
         }
         requireQuorum(standIn, stale, id);
         setRole(standIn, id, "worker");
-        await(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.has("ManagerStatus")));
-        await(
+        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.has("ManagerStatus")));
+        awaitRoleChange(
                 context,
                 stale.node(),
-                () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.manager()));
+                () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.isManager()));
         setRole(standIn, id, NodeDocument.MANAGER);
-        await(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeDocument::isReachable));
+        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeDocument::isReachable));
         if (promoteStandIn) {
             setRole(staleManager, standInId, "worker");
-            await(context, address, () -> nodeIfMatches(staleManager, standInId, entry -> !entry.has("ManagerStatus")));
+            awaitRoleChange(
+                    context,
+                    address,
+                    () -> nodeIfMatches(staleManager, standInId, entry -> !entry.has("ManagerStatus")));
         }
     }
 
@@ -99,7 +102,7 @@ public record RenewAddresses(Address address) implements Step {
         return Optional.of(manager.getObject(NodeDocument.path(id))).filter(condition);
     }
 
-    private static <T> void await(
+    private static <T> void awaitRoleChange(
             ApplyContext context, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
             throws RemoteException, InterruptedException {
         context.poll(ROLE_CHANGE_TIMEOUT, node.label() + ": the node did not change its role", probe);

@@ -32,7 +32,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
      * Returns the Raft address in a node entry if it differs from the address that the node's engine reports, or empty
      * if they match.
      */
-    public static Optional<String> of(JsonNode entry, Membership membership) {
+    public static Optional<String> detect(JsonNode entry, Membership membership) {
         String advertised = host(raftAddress(entry));
         boolean comparable = !advertised.isEmpty()
                 && membership.isActive()
@@ -59,7 +59,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
         for (Map.Entry<Address, Entries> node : context.outputs("node").entrySet()) {
             if (NodeDocument.id(node.getValue()).filter(id::equals).isPresent()) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));
-                return of(entry, membership)
+                return detect(entry, membership)
                         .map(advertised -> new StaleAddress(
                                 node.getKey(), advertised, port(raftAddress(entry)), membership.address()));
             }

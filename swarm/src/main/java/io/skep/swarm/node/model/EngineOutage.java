@@ -85,7 +85,7 @@ public final class EngineOutage {
         List<String> settings = Values.textsOf(host.before(), RESTARTED_BY);
         return running
                 && host.differences().stream()
-                        .anyMatch(each -> settings.stream()
-                                .anyMatch(setting -> each.path().endsWith("[\"" + setting + "\"]")));
+                        .anyMatch(difference -> settings.stream()
+                                .anyMatch(setting -> difference.path().endsWith("[\"" + setting + "\"]")));
     }
 }

@@ -22,7 +22,7 @@ public final class NodeDocument {
     public static final String LOCKED = "locked";
     public static final String EXCLUSIVE = "exclusive";
     public static final String OTHER_LABELS = "other_labels";
-    public static final String FORMER_ADDRESS = "former_address";
+    public static final String STALE_ADDRESS = "former_address";
     private static final String NODE_ID = "node_id";
 
     private NodeDocument() {}

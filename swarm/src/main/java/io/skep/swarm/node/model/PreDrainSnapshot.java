@@ -28,7 +28,7 @@ public record PreDrainSnapshot(
     private static final String OUTPUT = "before_upgrade";
     private static final String AVAILABILITY = "availability";
     private static final String RUNNING = "running";
-    private static final String LACKING = "lacking";
+    private static final String DEGRADED = "lacking";
     private static final String OVERLAY = "overlay";
 
     public PreDrainSnapshot {
@@ -43,11 +43,13 @@ public record PreDrainSnapshot(
             boolean overlayConnected) {
         TreeMap<String, Long> running = new TreeMap<>();
         // Do not count tasks that Swarm will not replace, because waiting for them would never end.
-        services.forEach(each -> running.put(
-                each.id(), each.lossOn(nodeId).isPresent() ? each.runningElsewhere(nodeId) : each.totalRunning()));
+        services.forEach(service -> running.put(
+                service.id(),
+                service.lossOn(nodeId).isPresent() ? service.runningElsewhere(nodeId) : service.totalRunning()));
         TreeSet<String> degraded = new TreeSet<>(degradedOnNode);
         services.stream()
-                .filter(each -> each.isDegraded() || each.lossOn(nodeId).isPresent())
+                .filter(service ->
+                        service.isDegraded() || service.lossOn(nodeId).isPresent())
                 .map(ReplicaStatus::id)
                 .forEach(degraded::add);
         return new PreDrainSnapshot(availability, running, List.copyOf(degraded), overlayConnected);
@@ -67,7 +69,7 @@ public record PreDrainSnapshot(
         return Optional.of(new PreDrainSnapshot(
                 Values.textOf(snapshot, AVAILABILITY).orElse(""),
                 counts,
-                Values.textsOf(snapshot, LACKING),
+                Values.textsOf(snapshot, DEGRADED),
                 Values.boolOf(snapshot, OVERLAY).orElse(false)));
     }
 
@@ -90,7 +92,7 @@ public record PreDrainSnapshot(
                         .with(AVAILABILITY, Values.text(availability))
                         .with(RUNNING, new Entries(counts))
                         .with(OVERLAY, Values.bool(overlayConnected))
-                        .with(LACKING, Values.texts(degraded)));
+                        .with(DEGRADED, Values.texts(degraded)));
     }
 
     /** Adds the stored snapshot, if there is one, to a node's refreshed outputs. */

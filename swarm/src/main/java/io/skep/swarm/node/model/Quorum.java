@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param remaining the number of remaining managers
  * @param reachable the number of remaining managers that are reachable
- * @param manager whether the departing node is a manager
+ * @param departingIsManager whether the departing node is a manager
  */
-public record Quorum(int remaining, int reachable, boolean manager) {
+public record Quorum(int remaining, int reachable, boolean departingIsManager) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration REREAD_DELAY = Duration.ofSeconds(1);
@@ -28,7 +28,7 @@ public record Quorum(int remaining, int reachable, boolean manager) {
 
     /** Returns whether the departing node is the only manager. */
     public boolean isLastManager() {
-        return manager && remaining == 0;
+        return departingIsManager && remaining == 0;
     }
 
     /**
@@ -42,7 +42,7 @@ public record Quorum(int remaining, int reachable, boolean manager) {
         context.sleep(REREAD_DELAY);
         Quorum second = read(context, id);
         for (Quorum reading : List.of(first, second)) {
-            if (reading.manager() && !reading.isLastManager() && !reading.hasQuorum()) {
+            if (reading.departingIsManager() && !reading.isLastManager() && !reading.hasQuorum()) {
                 throw new RemoteException(
                         "Cannot remove the manager " + name + ": only " + reading.reachable() + " of the "
                                 + reading.remaining() + " remaining managers would be reachable, which is not a quorum."
@@ -65,7 +65,7 @@ public record Quorum(int remaining, int reachable, boolean manager) {
                         + " `skep apply`. The quorum was not restored",
                 () -> {
                     Quorum current = read(context, id);
-                    return !current.manager()
+                    return !current.departingIsManager()
                                     || current.isLastManager()
                                     || current.reachable() > (current.remaining() + 1) / 2
                             ? Optional.of(current)

@@ -78,9 +78,9 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
         return restrictions.isEmpty() ? "" : " (" + String.join(", ", restrictions) + ")";
     }
 
-    private boolean supportsPlatform(Platform node) {
+    private boolean supportsPlatform(Platform nodePlatform) {
         return platforms.isEmpty()
-                || !node.isKnown()
-                || platforms.stream().anyMatch(entry -> !entry.isKnown() || entry.equals(node));
+                || !nodePlatform.isKnown()
+                || platforms.stream().anyMatch(platform -> !platform.isKnown() || platform.equals(nodePlatform));
     }
 }

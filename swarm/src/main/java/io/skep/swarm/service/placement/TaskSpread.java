@@ -83,7 +83,8 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
         return evenAtThisLevel
                 && (preferences.isEmpty()
                         || groups.values().stream()
-                                .allMatch(group -> isEven(group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
+                                .allMatch(group -> isEven(
+                                        group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
     }
 
     private static long sum(List<ObjectNode> group, Map<String, Long> counts) {

@@ -39,7 +39,7 @@ final class DnsProbe {
         try {
             while (true) {
                 CommandResult output = context.connectReadOnly(host).look(DnsQuery.command(pid, name));
-                Optional<DnsQuery.Reply> reply = DnsQuery.parseReply(output.stdout());
+                Optional<DnsQuery.DnsReply> reply = DnsQuery.parseReply(output.stdout());
                 if (reply.isPresent() && reply.get().answerCount() > 0) {
                     return "the name " + name + " resolves in its task on " + hostName;
                 }
@@ -54,7 +54,7 @@ final class DnsProbe {
         }
     }
 
-    private static String describeFailure(CommandResult output, Optional<DnsQuery.Reply> reply) {
+    private static String describeFailure(CommandResult output, Optional<DnsQuery.DnsReply> reply) {
         if (reply.isPresent()) {
             return reply.get().code() == 2
                     ? "the engine's DNS server failed"

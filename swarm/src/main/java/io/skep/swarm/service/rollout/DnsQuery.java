@@ -26,7 +26,7 @@ final class DnsQuery {
      * @param code the response code: 0 for success, 2 for a server failure, 3 for an unknown name
      * @param answerCount the number of addresses returned
      */
-    record Reply(int code, int answerCount) {}
+    record DnsReply(int code, int answerCount) {}
 
     private DnsQuery() {}
 
@@ -43,7 +43,7 @@ final class DnsQuery {
     }
 
     /** Parses the command's output, or returns empty if it is too short to be a reply. */
-    static Optional<Reply> parseReply(String output) {
+    static Optional<DnsReply> parseReply(String output) {
         List<String> bytes = output.strip()
                 .lines()
                 .flatMap(line -> List.of(line.strip().split("\\s+")).stream())
@@ -52,7 +52,7 @@ final class DnsQuery {
             return Optional.empty();
         }
         return Optional.of(
-                new Reply(parseHex(bytes.get(3)) & 15, parseHex(bytes.get(6)) * 256 + parseHex(bytes.get(7))));
+                new DnsReply(parseHex(bytes.get(3)) & 15, parseHex(bytes.get(6)) * 256 + parseHex(bytes.get(7))));
     }
 
     private static String encodeLabels(String name) {

@@ -29,7 +29,7 @@ final class ContainerMapper {
         if (spec.entries().containsKey("env")) {
             List<String> lines = new ArrayList<>();
             Values.textMapOf(spec, "env").forEach((name, text) -> lines.add(name + "=" + text));
-            DocumentWriter.list(container, "Env", lines);
+            DocumentWriter.putList(container, "Env", lines);
         }
         MountMapper.write(container, spec);
         HealthcheckMapper.write(container, spec);

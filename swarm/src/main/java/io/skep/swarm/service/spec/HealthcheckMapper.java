@@ -30,7 +30,7 @@ final class HealthcheckMapper {
         if (!command.isEmpty() && !TEST_TYPES.contains(command.getFirst())) {
             command.addFirst("CMD");
         }
-        DocumentWriter.list(document, "Test", command);
+        DocumentWriter.putList(document, "Test", command);
         new DocumentWriter(health, document)
                 .nanos("interval", "Interval")
                 .nanos("timeout", "Timeout")

@@ -37,14 +37,14 @@ public final class ModeMapper {
     /**
      * Reports settings that are invalid for the service's mode. The engine would otherwise reject them during apply.
      */
-    public static void validate(EvaluatedBlock item) {
-        Entries body = item.body();
-        Diagnostics diagnostics = item.diagnostics();
+    public static void validate(EvaluatedBlock service) {
+        Entries body = service.body();
+        Diagnostics diagnostics = service.diagnostics();
         if (Values.longOf(body, "max_concurrent").isPresent() && !modeOf(body).equals(REPLICATED_JOB)) {
             diagnostics.error(
                     "Attribute requires a job",
-                    item.address() + ": max_concurrent is valid only with mode = \"" + REPLICATED_JOB + "\".",
-                    item.sourceRanges().getOrDefault("max_concurrent", item.range()));
+                    service.address() + ": max_concurrent is valid only with mode = \"" + REPLICATED_JOB + "\".",
+                    service.sourceRanges().getOrDefault("max_concurrent", service.range()));
         }
         if (!isJob(body)) {
             return;
@@ -53,17 +53,17 @@ public final class ModeMapper {
             if (!Values.entriesOf(body, block).entries().isEmpty()) {
                 diagnostics.error(
                         "Invalid setting for a job",
-                        item.address() + ": a job cannot have the block " + block
+                        service.address() + ": a job cannot have the block " + block
                                 + " {} because its tasks run to completion.",
-                        item.sourceRanges().getOrDefault(block, item.range()));
+                        service.sourceRanges().getOrDefault(block, service.range()));
             }
         }
         if (restartCondition(body).filter("any"::equals).isPresent()) {
             diagnostics.error(
                     "Invalid setting for a job",
-                    item.address()
+                    service.address()
                             + ": a job with condition = \"any\" would never finish. Use \"on-failure\" or \"none\".",
-                    item.sourceRanges().getOrDefault("restart", item.range()));
+                    service.sourceRanges().getOrDefault("restart", service.range()));
         }
     }
 

@@ -59,10 +59,7 @@ final class MountFields {
                     ScalarCodec.BOOLEAN),
             field(
                     "volume",
-                    optional(
-                            "no_copy",
-                            BOOLEAN,
-                            "Whether to disable copying the image's files into a new volume."),
+                    optional("no_copy", BOOLEAN, "Whether to disable copying the image's files into a new volume."),
                     "VolumeOptions/NoCopy",
                     ScalarCodec.BOOLEAN),
             field(

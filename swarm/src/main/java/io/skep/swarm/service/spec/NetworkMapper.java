@@ -97,7 +97,7 @@ public final class NetworkMapper {
         ObjectNode document = existing.deepCopy();
         document.put("Target", id);
         block(spec, reference).ifPresent(block -> {
-            DocumentWriter.list(document, "Aliases", sorted(Values.textsOf(block, "aliases")));
+            DocumentWriter.putList(document, "Aliases", sorted(Values.textsOf(block, "aliases")));
             DocumentWriter.putMap(document, "DriverOpts", Values.textMapOf(block, "options"));
         });
         return document;

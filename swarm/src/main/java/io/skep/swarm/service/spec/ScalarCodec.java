@@ -63,7 +63,7 @@ enum ScalarCodec implements FieldCodec {
             case NANOS -> writer.nanos(name, field);
             case TEXTS -> writer.texts(name, field);
             case SORTED_TEXTS ->
-                DocumentWriter.list(
+                DocumentWriter.putList(
                         document,
                         field,
                         Values.textsOf(block, name).stream().sorted().toList());

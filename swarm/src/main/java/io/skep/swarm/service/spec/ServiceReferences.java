@@ -49,7 +49,7 @@ public record ServiceReferences(
     }
 
     /** Returns a spec's references to secrets and configs, by object ID. */
-    public static Map<String, String> byId(ReadContext context, Entries spec) {
+    public static Map<String, String> contentReferencesById(ReadContext context, Entries spec) {
         Map<String, String> references = new HashMap<>();
         for (ContentKind kind : ContentKind.values()) {
             for (String source : FileMapper.sources(spec, kind)) {

@@ -45,7 +45,7 @@ public final class ServiceSchema {
 
     private static final Type MODE = new Type.Form("[0-7]{3,4}", "octal digits such as \"0440\"");
 
-    private static Schema file(String kind, String defaultPath) {
+    private static Schema fileSchema(String kind, String defaultPath) {
         return Schema.of(
                 required("source", new Type.Reference(kind), "The source of the file's content: " + kind + ".NAME."),
                 optional("target", TEXT, "The file's path in the container. Default: " + defaultPath + "."),
@@ -62,7 +62,11 @@ public final class ServiceSchema {
             optional("start_period", DURATION, "The start-up time during which failures do not count."));
 
     private static final Schema RESTART = Schema.of(
-            defaulted("condition", oneOf("any", "on-failure", "none"), Values.text("any"), "The condition under which a task is restarted."),
+            defaulted(
+                    "condition",
+                    oneOf("any", "on-failure", "none"),
+                    Values.text("any"),
+                    "The condition under which a task is restarted."),
             optional("delay", DURATION, "The delay between restart attempts."),
             optional("max_attempts", INTEGER, "The maximum number of restarts."),
             optional("window", DURATION, "The period within which max_attempts is counted."));
@@ -113,42 +117,42 @@ public final class ServiceSchema {
             .withBlock("port", false, true, PORT)
             .withBlock("mount", false, true, MountFields.SCHEMA)
             .withBlock("network", false, true, NETWORK)
-            .withBlock("secret", false, true, file("secret", "/run/secrets/NAME"))
-            .withBlock("config", false, true, file("config", "/NAME"))
-            .withBlock("update", false, false, rollout("pause", "continue", "rollback"))
-            .withBlock("rollback", false, false, rollout("pause", "continue"))
+            .withBlock("secret", false, true, fileSchema("secret", "/run/secrets/NAME"))
+            .withBlock("config", false, true, fileSchema("config", "/NAME"))
+            .withBlock("update", false, false, rolloutSchema("pause", "continue", "rollback"))
+            .withBlock("rollback", false, false, rolloutSchema("pause", "continue"))
             .withBlock("restart", false, false, RESTART)
             .withBlock("health", false, false, HEALTH.withAttributes(FIELDS.attributesOf("health")))
-            .withBlock("dns", false, false, fields("dns"))
+            .withBlock("dns", false, false, blockSchema("dns"))
             .withBlock(
                     "resources",
                     false,
                     false,
                     Schema.EMPTY
-                            .withBlock("limits", false, false, fields("resources.limits"))
-                            .withBlock("reservations", false, false, fields("resources.reservations")))
+                            .withBlock("limits", false, false, blockSchema("resources.limits"))
+                            .withBlock("reservations", false, false, blockSchema("resources.reservations")))
             .withBlock(
                     "privileges",
                     false,
                     false,
-                    fields("privileges")
-                            .withBlock("seccomp", false, false, fields("privileges.seccomp"))
-                            .withBlock("selinux", false, false, fields("privileges.selinux"))
+                    blockSchema("privileges")
+                            .withBlock("seccomp", false, false, blockSchema("privileges.seccomp"))
+                            .withBlock("selinux", false, false, blockSchema("privileges.selinux"))
                             .withBlock(
                                     "credential_spec",
                                     false,
                                     false,
-                                    fields("privileges.credential_spec")
+                                    blockSchema("privileges.credential_spec")
                                             .withAttributes(List.of(CredentialSpecMapper.CONFIG))))
             .withBlock("log", false, false, LOG);
 
     private ServiceSchema() {}
 
-    private static Schema fields(String block) {
+    private static Schema blockSchema(String block) {
         return Schema.EMPTY.withAttributes(FIELDS.attributesOf(block));
     }
 
-    private static Schema rollout(String... actions) {
+    private static Schema rolloutSchema(String... actions) {
         List<Attribute> attributes = List.of(
                 defaulted("parallelism", INTEGER, Values.number(1), "How many tasks to update at once; 0 for all."),
                 defaulted("delay", DURATION, Values.text("0s"), "The delay between batches of tasks."),

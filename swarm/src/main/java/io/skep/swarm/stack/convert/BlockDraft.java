@@ -93,7 +93,7 @@ final class BlockDraft {
 
     /** Returns whether any nested block of this type has the attribute set to the value. */
     boolean hasBlockWith(String block, String name, Value value) {
-        return blocks.getOrDefault(block, List.of()).stream().anyMatch(each -> value.equals(each.values.get(name)));
+        return blocks.getOrDefault(block, List.of()).stream().anyMatch(draft -> value.equals(draft.values.get(name)));
     }
 
     /** Returns the block's values with defaults applied, and reports missing required attributes. */

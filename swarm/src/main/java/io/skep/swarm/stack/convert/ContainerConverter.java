@@ -140,7 +140,7 @@ final class ContainerConverter {
         ComposeService.copyScalars(spec, draft, "file", "registry");
         SourceRange location = spec.keyRange("config");
         spec.text("config")
-                .flatMap(source -> FilesConverter.resolveReference(service, "config", source, location))
+                .flatMap(source -> FileMountsConverter.resolveReference(service, "config", source, location))
                 .ifPresent(reference -> draft.put("config", reference, "config", location));
     }
 }

@@ -121,11 +121,11 @@ final class EnvironmentConverter {
                                 ? Optional.of(text)
                                 : Optional.empty(),
                         location)
-                .filter(parsed -> checkNoneSensitive(service, parsed.expanded(), location))
+                .filter(parsed -> checkNoneSensitive(service, parsed.referencedNames(), location))
                 .ifPresent(parsed -> parsed.variables().forEach((name, text) -> {
                     warnIfEmpty(name, text, location);
                     Optional<Value> inherited =
-                            parsed.inherited().contains(name) ? inheritedValue(name, location) : Optional.empty();
+                            parsed.inheritedNames().contains(name) ? inheritedValue(name, location) : Optional.empty();
                     Value value = inherited.orElseGet(() -> Values.text(text));
                     warnIfMergedDifferently(name, Optional.of(value), location);
                     environment.put(name, value);

@@ -45,8 +45,9 @@ final class LabelsConverter {
                             service.stack().variables(),
                             _ -> Optional.empty(),
                             file.range())
-                    .filter(parsed -> EnvironmentConverter.checkNoneSensitive(service, parsed.expanded(), file.range())
-                            && EnvironmentConverter.checkNoneSensitive(service, parsed.inherited(), file.range()))
+                    .filter(parsed -> EnvironmentConverter.checkNoneSensitive(
+                                    service, parsed.referencedNames(), file.range())
+                            && EnvironmentConverter.checkNoneSensitive(service, parsed.inheritedNames(), file.range()))
                     .map(EnvFile.Parsed::variables)
                     .map(Values::textEntries)
                     .orElse(Entries.NONE));

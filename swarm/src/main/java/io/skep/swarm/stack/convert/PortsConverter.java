@@ -70,7 +70,11 @@ public final class PortsConverter {
                 if (existing != null
                         && existing.target() != port.target()
                         && existing.location().file().equals(port.location().file())) {
-                    service.reportError("ports", "Port " + port.key() + " is published twice. Remove one entry, or change its published port.", port.location());
+                    service.reportError(
+                            "ports",
+                            "Port " + port.key()
+                                    + " is published twice. Remove one entry, or change its published port.",
+                            port.location());
                     break;
                 }
             }

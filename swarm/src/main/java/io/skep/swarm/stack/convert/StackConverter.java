@@ -77,7 +77,7 @@ public final class StackConverter {
         }
         BlockType block = NetworkType.block();
         BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.keyRange(), stack.unsupportedKeys());
-        NetworkDraft.fill("networks." + key, network, draft, stack);
+        NetworkDefinitionConverter.fill("networks." + key, network, draft, stack);
         return Optional.of(toResource(block, stack.address("network", key, network), draft.build(), entry.keyRange()));
     }
 
@@ -87,7 +87,7 @@ public final class StackConverter {
                 BlockType block = ContentType.block(kind);
                 BlockDraft draft =
                         new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack.unsupportedKeys());
-                if (new ContentDraft(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
+                if (new ContentConverter(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
                     resources.add(toResource(
                             block, stack.address(kind.keyword(), key, content), draft.build(), entry.keyRange()));
                 }
@@ -111,8 +111,8 @@ public final class StackConverter {
         PortsConverter.convert(composeService);
         VolumesConverter.convert(composeService);
         TmpfsConverter.convert(composeService);
-        FilesConverter.convert(composeService);
-        NetworksConverter.convert(composeService);
+        FileMountsConverter.convert(composeService);
+        NetworkAttachmentsConverter.convert(composeService);
         ServiceKeys.warnIfIgnoredByDocker(composeService);
         wait.ifPresent(text -> draft.put("wait", Values.text(text), "wait", stackBlock.range()));
         return toResource(block, stack.names().address("service", name), draft.build(), location);

@@ -43,7 +43,7 @@ final class TmpfsConverter {
             if (option.startsWith("size=")) {
                 mount.ifPresent(draft -> putOption(draft, "size", Values.text(option.substring(5)), location));
             } else if (option.startsWith("mode=")) {
-                Value mode = FilesConverter.toOctal(YamlNode.stringScalar(option.substring(5), location));
+                Value mode = FileMountsConverter.toOctal(YamlNode.stringScalar(option.substring(5), location));
                 mount.ifPresent(draft -> putOption(draft, "mode", mode, location));
             } else {
                 service.reportUnsupported(

@@ -88,12 +88,12 @@ final class VolumesConverter {
             service.reportUnsupported("volumes.type", IMAGE_UNSUPPORTED, volume.keyRange("type"));
             return;
         }
-        Optional<BlockDraft> started =
+        Optional<BlockDraft> mountBlock =
                 addMount(service, "volumes", type, volume.text("target").orElse(""), location);
-        if (started.isEmpty()) {
+        if (mountBlock.isEmpty()) {
             return;
         }
-        BlockDraft mount = started.get();
+        BlockDraft mount = mountBlock.get();
         volume.text("source")
                 .ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
         ComposeService.copyScalars(volume, mount, "read_only");
@@ -117,7 +117,7 @@ final class VolumesConverter {
                     settings.get("mode")
                             .ifPresent(mode -> optionsDraft.put(
                                     "mode",
-                                    FilesConverter.convertMode(service, "volumes.tmpfs", mode),
+                                    FileMountsConverter.convertMode(service, "volumes.tmpfs", mode),
                                     "mode",
                                     mode.range()));
                 }));

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceFile;
-import io.skep.swarm.compose.yaml.YamlNode.Kind;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.MergeTag;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +49,7 @@ class ComposeYamlReaderTest {
         "1.5, NUMBER",
         "'\"1\"', TEXT"
     })
-    void resolves_scalars_as_yaml_1_2(String yaml, Kind kind) {
+    void resolves_scalars_as_yaml_1_2(String yaml, ScalarKind kind) {
         assertThat(entry(read("a: " + yaml), "a").value())
                 .isInstanceOfSatisfying(
                         Scalar.class, scalar -> assertThat(scalar.kind()).isEqualTo(kind));

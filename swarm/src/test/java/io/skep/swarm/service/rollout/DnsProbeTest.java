@@ -36,8 +36,8 @@ class DnsProbeTest {
 
     @Test
     void parses_a_reply() {
-        assertThat(DnsQuery.parseReply(ONE_ADDRESS)).contains(new DnsQuery.Reply(0, 1));
-        assertThat(DnsQuery.parseReply(UNKNOWN)).contains(new DnsQuery.Reply(3, 0));
+        assertThat(DnsQuery.parseReply(ONE_ADDRESS)).contains(new DnsQuery.DnsReply(0, 1));
+        assertThat(DnsQuery.parseReply(UNKNOWN)).contains(new DnsQuery.DnsReply(3, 0));
         assertThat(DnsQuery.parseReply("")).isEmpty();
         assertThat(DnsQuery.parseReply(" 12 67 81")).isEmpty();
     }

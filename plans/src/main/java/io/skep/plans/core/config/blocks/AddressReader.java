@@ -34,9 +34,9 @@ public final class AddressReader {
      * The target of a reference.
      *
      * @param address the resource address; it has no key if the reference covers all instances
-     * @param readPath the attribute path after the address, with each step as {@code .name} or {@code ["key"]}
+     * @param attributePath the attribute path after the address, with each step as {@code .name} or {@code ["key"]}
      */
-    public record Target(BlockType type, Address address, List<String> readPath) {}
+    public record ReferenceTarget(BlockType type, Address address, List<String> attributePath) {}
 
     private final Map<String, BlockType> types;
     private final ModuleLocation location;
@@ -78,13 +78,13 @@ public final class AddressReader {
         Optional<String> parentPath = name.source() instanceof GetAttribute parent
                 ? readModuleAddress(parent.source(), scope).map(Address::toString)
                 : Optional.of(location.path());
-        return parentPath.map(Address.of("module", name.name())::in);
+        return parentPath.map(Address.of("module", name.name())::withModule);
     }
 
     /**
      * Returns the target of a reference. Reports an error and returns empty if the expression is not a valid address.
      */
-    public Optional<Target> read(Expression expression, Scope scope) {
+    public Optional<ReferenceTarget> read(Expression expression, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();
         Expression current = parseIfString(expression);
         while (!(current instanceof Variable)) {
@@ -135,10 +135,10 @@ public final class AddressReader {
                 return Optional.empty();
             }
         }
-        return Optional.of(new Target(
+        return Optional.of(new ReferenceTarget(
                 type,
                 Address.of(types.containsKey(kind) ? type.kind() : kind, name)
-                        .in(module)
+                        .withModule(module)
                         .keyed(key),
                 formatSteps(steps, scope)));
     }
@@ -208,7 +208,7 @@ public final class AddressReader {
             return Optional.empty();
         }
         return switch (value.get()) {
-            case Value.Text(String text) -> Address.each("kind", "name", text).key();
+            case Value.Text(String text) -> Address.ofKey("kind", "name", text).key();
             case Value.Numeric number -> Optional.of(number.plain());
             case Value.Bool _,
                     Value.Nothing _,

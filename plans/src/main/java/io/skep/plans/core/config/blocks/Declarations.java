@@ -35,7 +35,7 @@ public final class Declarations {
     private final SortedMap<String, Block> policies = new TreeMap<>();
     private final SortedMap<String, AttributeSyntax> locals = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, Block>> blocks = new TreeMap<>();
-    private final List<Block> settings = new ArrayList<>();
+    private final List<Block> skepBlocks = new ArrayList<>();
     private final List<Block> directives = new ArrayList<>();
     private final SortedMap<String, Block> checks = new TreeMap<>();
     private final Diagnostics diagnostics;
@@ -93,8 +93,8 @@ public final class Declarations {
     }
 
     /** Returns the {@code skep} blocks. If there is more than one, an error has already been reported. */
-    public List<Block> settings() {
-        return settings;
+    public List<Block> skepBlocks() {
+        return skepBlocks;
     }
 
     /** Returns the {@code moved}, {@code removed} and {@code import} blocks in source order. */
@@ -139,10 +139,10 @@ public final class Declarations {
 
     private void addSettings(Block block) {
         rejectLabels(block);
-        if (!settings.isEmpty()) {
-            reportDuplicate(block, settings.getFirst().header());
+        if (!skepBlocks.isEmpty()) {
+            reportDuplicate(block, skepBlocks.getFirst().header());
         }
-        settings.add(block);
+        skepBlocks.add(block);
     }
 
     private void addLocals(Block block) {
@@ -169,7 +169,7 @@ public final class Declarations {
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown block", "There is no block type \"" + block.type() + "\".", block.typeRange());
-            diagnostics.add(TerraformBlocks.hint(block.type())
+            diagnostics.add(TerraformBlockHints.hint(block.type())
                     .or(() -> NameSuggester.hint(block.type(), knownBlockTypes()))
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));

@@ -33,8 +33,8 @@ final class BlockGroup implements Root.Group {
     }
 
     @Override
-    public Optional<Value> member(String name, Optional<Value> element) {
-        return Optional.ofNullable(blocks.get(name)).map(block -> block.referenceValue(element));
+    public Optional<Value> member(String name, Optional<Value> accessedKey) {
+        return Optional.ofNullable(blocks.get(name)).map(block -> block.referenceValue(accessedKey));
     }
 
     @Override

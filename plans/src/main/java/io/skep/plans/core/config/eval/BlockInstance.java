@@ -34,7 +34,7 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> de
         for (String output : outputs) {
             value.put(output, unknownOutput(output));
         }
-        value.putIfAbsent("name", new Text(address.plainName()));
+        value.putIfAbsent("name", new Text(address.dashedName()));
         value.put(AttributeConversion.RESOURCE_KEY, new Text(address.toString()));
         return new Entries(value);
     }

@@ -42,7 +42,7 @@ final class BlockInstances {
     private final DependsOn dependsOn;
     private final LifecycleReader lifecycleReader;
     private final Lazy<List<BlockInstance>> instances;
-    private final Lazy<References> references;
+    private final Lazy<ReferenceCache> references;
     private final Repetition repetition;
     /**
      * The instance addresses by key, filled on first use. A linear search would be too slow when thousands of blocks
@@ -119,10 +119,11 @@ final class BlockInstances {
      * Returns the value of a reference to this block. Records a dependency on the instance that {@code accessedKey}
      * selects, or else on all instances.
      */
-    Value referenceValue(Optional<Value> element) {
-        References resolved = references.get();
-        Optional<Address> selected =
-                element.flatMap(Conversions::toText).map(key -> resolved.byKey().get(key.text()));
+    Value referenceValue(Optional<Value> accessedKey) {
+        ReferenceCache resolved = references.get();
+        Optional<Address> selected = accessedKey
+                .flatMap(Conversions::toText)
+                .map(key -> resolved.byKey().get(key.text()));
         if (selected.isPresent()) {
             evaluation.addDependency(selected.get());
         } else {
@@ -132,9 +133,9 @@ final class BlockInstances {
     }
 
     /** The data that references to this block use, computed once and shared by all of them. */
-    private record References(Value value, Map<String, Address> byKey) {}
+    private record ReferenceCache(Value value, Map<String, Address> byKey) {}
 
-    private References computeReferences() {
+    private ReferenceCache computeReferences() {
         List<BlockInstance> allInstances = instances.get();
         Map<String, Address> byKey = new HashMap<>();
         TreeMap<String, Value> values = new TreeMap<>();
@@ -142,7 +143,7 @@ final class BlockInstances {
         for (BlockInstance instance : allInstances) {
             Entries value = instance.referenceValue(type.outputs());
             items.add(value);
-            instance.address().plainKey().ifPresent(key -> {
+            instance.address().unquotedKey().ifPresent(key -> {
                 byKey.put(key, instance.address());
                 values.put(key, value);
             });
@@ -152,12 +153,12 @@ final class BlockInstances {
             case COUNTED -> new Items(items);
             case KEYED -> new Entries(values);
         };
-        return new References(value, byKey);
+        return new ReferenceCache(value, byKey);
     }
 
     private Optional<List<BlockInstance>> evaluateInstances() {
         Optional<List<Repetition.Iteration>> iterations =
-                repetition.expand(block, Address.of(type.kind(), name()).in(location.path()), scope.get());
+                repetition.expand(block, Address.of(type.kind(), name()).withModule(location.path()), scope.get());
         if (iterations.isEmpty()) {
             return Optional.empty();
         }
@@ -165,7 +166,7 @@ final class BlockInstances {
             return validateWithoutInstances() ? Optional.of(List.of()) : Optional.empty();
         }
         SortedSet<Address> explicitDependencies = dependsOn.addresses(block);
-        List<BlockInstance> computed = new ArrayList<>();
+        List<BlockInstance> evaluatedInstances = new ArrayList<>();
         boolean valid = true;
         for (Repetition.Iteration iteration : iterations.get()) {
             Diagnostics diagnostics = new Diagnostics();
@@ -181,10 +182,10 @@ final class BlockInstances {
             TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
             dependencies.addAll(iteration.dependencies());
             dependencies.addAll(body.dependencies());
-            decoded.ifPresent(values -> computed.add(applyLifecycle(
+            decoded.ifPresent(values -> evaluatedInstances.add(applyLifecycle(
                     new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE), iteration.scope())));
         }
-        return valid ? Optional.of(computed) : Optional.empty();
+        return valid ? Optional.of(evaluatedInstances) : Optional.empty();
     }
 
     /**

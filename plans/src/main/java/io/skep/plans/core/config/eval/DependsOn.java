@@ -137,7 +137,8 @@ final class DependsOn {
             return Optional.empty();
         }
         return switch (index.key()) {
-            case Literal.Text text -> Address.each("kind", "name", text.value()).key();
+            case Literal.Text text ->
+                Address.ofKey("kind", "name", text.value()).key();
             case Literal.Decimal decimal -> Optional.of(decimal.value().toPlainString());
             default -> Optional.empty();
         };

@@ -6,7 +6,7 @@ import io.skep.plans.core.config.Directives.Import;
 import io.skep.plans.core.config.Directives.Move;
 import io.skep.plans.core.config.Directives.Removal;
 import io.skep.plans.core.config.blocks.AddressReader;
-import io.skep.plans.core.config.blocks.AddressReader.Target;
+import io.skep.plans.core.config.blocks.AddressReader.ReferenceTarget;
 import io.skep.plans.core.config.blocks.ConditionReader;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -39,18 +39,18 @@ final class DirectivesReader {
     private final AddressReader addressReader;
     private final Scope scope;
     private final ModuleLocation location;
-    private final Collector collector;
+    private final DirectiveCollector collector;
 
     /** Collects the directives of all modules. */
-    static final class Collector {
+    static final class DirectiveCollector {
         private final List<Move> moves = new ArrayList<>();
         private final List<Removal> removals = new ArrayList<>();
         private final SortedMap<Address, Import> imports = new TreeMap<>();
         private final List<Check> checks = new ArrayList<>();
-        private final List<Check> outputs = new ArrayList<>();
+        private final List<Check> outputPreconditions = new ArrayList<>();
 
         Directives toDirectives(SortedMap<Address, Lifecycle> lifecycles) {
-            return new Directives(lifecycles, moves, removals, imports, checks, outputs);
+            return new Directives(lifecycles, moves, removals, imports, checks, outputPreconditions);
         }
     }
 
@@ -59,7 +59,7 @@ final class DirectivesReader {
             AddressReader addressReader,
             Scope scope,
             ModuleLocation location,
-            Collector collector) {
+            DirectiveCollector collector) {
         this.location = location;
         this.collector = collector;
         this.evaluation = evaluation;
@@ -91,7 +91,7 @@ final class DirectivesReader {
     private void readOutputPreconditions(String name, Block block) {
         List<Condition> conditions = new ConditionReader(evaluation).readAll(block, "precondition", scope);
         if (!conditions.isEmpty()) {
-            collector.outputs.add(new Check(location.qualify("output." + name), conditions));
+            collector.outputPreconditions.add(new Check(location.qualify("output." + name), conditions));
         }
     }
 
@@ -101,8 +101,8 @@ final class DirectivesReader {
             readMovedModule(block);
             return;
         }
-        Optional<Target> from = readTarget(block, "from", scope);
-        Optional<Target> to = readTarget(block, "to", scope);
+        Optional<ReferenceTarget> from = readTarget(block, "from", scope);
+        Optional<ReferenceTarget> to = readTarget(block, "to", scope);
         if (from.isEmpty() || to.isEmpty()) {
             return;
         }
@@ -129,7 +129,7 @@ final class DirectivesReader {
         if (from.isEmpty() || to.isEmpty()) {
             return;
         }
-        if (from.equals(to) || to.get().isBelow(from.get().toString())) {
+        if (from.equals(to) || to.get().isInModule(from.get().toString())) {
             reportInvalid("Cannot move " + from.get() + (from.equals(to) ? " to" : " into") + " itself.", block);
         } else {
             collector.moves.add(new Move(from.get(), to.get(), block.header().toString()));
@@ -139,7 +139,7 @@ final class DirectivesReader {
     private boolean isModuleAddress(Block block, String name) {
         return block.body()
                 .attribute(name)
-                .filter(each -> addressReader.isModule(each.expression()))
+                .filter(attribute -> addressReader.isModule(attribute.expression()))
                 .isPresent();
     }
 
@@ -151,7 +151,7 @@ final class DirectivesReader {
                     block);
             return Optional.empty();
         }
-        return expression.flatMap(each -> addressReader.readModuleAddress(each, scope));
+        return expression.flatMap(moduleExpression -> addressReader.readModuleAddress(moduleExpression, scope));
     }
 
     private void readRemoved(Block block) {
@@ -186,9 +186,9 @@ final class DirectivesReader {
         repetition
                 .expand(block, Address.of("import", "import"), scope)
                 .ifPresent(iterations -> iterations.forEach(iteration -> {
-                    Optional<Target> to = readTarget(block, "to", iteration.scope());
+                    Optional<ReferenceTarget> to = readTarget(block, "to", iteration.scope());
                     Optional<String> id = requireAttribute(block, "id")
-                            .flatMap(each -> evaluation.evaluate(each.expression(), iteration.scope()))
+                            .flatMap(attribute -> evaluation.evaluate(attribute.expression(), iteration.scope()))
                             .filter(value -> !(value instanceof Value.Later))
                             .flatMap(Conversions::toText)
                             .map(Value.Text::text);
@@ -207,15 +207,15 @@ final class DirectivesReader {
                 }));
     }
 
-    private Optional<Target> readTarget(Block block, String name, Scope addressScope) {
-        Optional<Target> target =
-                requireAttribute(block, name).flatMap(attribute -> addressReader.read(attribute.expression(), addressScope));
-        if (target.isPresent() && !target.get().readPath().isEmpty()) {
+    private Optional<ReferenceTarget> readTarget(Block block, String name, Scope addressScope) {
+        Optional<ReferenceTarget> target = requireAttribute(block, name)
+                .flatMap(attribute -> addressReader.read(attribute.expression(), addressScope));
+        if (target.isPresent() && !target.get().attributePath().isEmpty()) {
             reportInvalid("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
             return Optional.empty();
         }
-        boolean isPrimaryResource = target.filter(
-                        resource -> !resource.address().kind().equals(resource.type().kind()))
+        boolean isPrimaryResource = target.filter(resource ->
+                        !resource.address().kind().equals(resource.type().kind()))
                 .isEmpty();
         if (!isPrimaryResource && !block.type().equals("import")) {
             reportInvalid(

@@ -39,22 +39,22 @@ public final class ExpressionResolver {
     private static final Pattern OUTPUT_REFERENCE =
             Pattern.compile("((?:module\\." + INSTANCE_REGEX + "\\.)*[\\w-]+\\." + INSTANCE_REGEX + ")\\.([\\w-]+)");
 
-    private static final class MissingOutput extends UserError {
+    private static final class MissingOutputException extends UserError {
         private static final long serialVersionUID = 1L;
 
-        MissingOutput(String message) {
+        MissingOutputException(String message) {
             super(message);
         }
     }
 
     /** Provides the outputs of the resources that exist so far. */
     @FunctionalInterface
-    public interface Outputs {
+    public interface ResourceOutputs {
         /** Returns the value of an output, or empty if the resource or the output does not exist. */
         Optional<Value> output(Address resource, String name);
     }
 
-    private final Outputs outputs;
+    private final ResourceOutputs outputs;
     private final Map<String, Value> variables;
     private final Functions functions;
 
@@ -64,7 +64,7 @@ public final class ExpressionResolver {
      * @param variables the plaintext values of the sensitive variables by name
      * @param functions the functions, bound to the topology's directory
      */
-    public ExpressionResolver(Outputs outputs, Map<String, Value> variables, Functions functions) {
+    public ExpressionResolver(ResourceOutputs outputs, Map<String, Value> variables, Functions functions) {
         this.outputs = outputs;
         this.variables = Map.copyOf(variables);
         this.functions = functions;
@@ -83,7 +83,7 @@ public final class ExpressionResolver {
                 return Optional.of(isVariable(source) ? resolver.resolveSecret(source) : resolver.evaluate(source));
             }
             return Optional.of(resolver.resolve(resolver.output(new Origin(reference.group(1), reference.group(2)))));
-        } catch (MissingOutput _) {
+        } catch (MissingOutputException _) {
             // This is not an error: the caller retries after more steps have finished.
             return Optional.empty();
         }
@@ -113,8 +113,8 @@ public final class ExpressionResolver {
 
     private Value output(Origin origin) {
         return outputs.output(Address.parse(origin.resource()), origin.output())
-                .orElseThrow(() -> new MissingOutput("The output \"" + origin.output() + "\" of " + origin.resource()
-                        + " is required but not known. Run `skep plan` again."));
+                .orElseThrow(() -> new MissingOutputException("The output \"" + origin.output() + "\" of "
+                        + origin.resource() + " is required but not known. Run `skep plan` again."));
     }
 
     private Value resolveSecret(Source source) {

@@ -56,7 +56,7 @@ public final class ExpressionSession {
                             name,
                             switch (root) {
                                 case Root.Plain(Value value) -> new Root.Plain(resolver.apply(value));
-                                case Root.Group group -> new KnownGroup(group, resolver);
+                                case Root.Group group -> new ResolvingGroup(group, resolver);
                             }));
         }
         return new ExpressionSession(evaluator, Scope.of(roots).withValues(extraValues), topologyDiagnostics);

@@ -119,8 +119,8 @@ final class LifecycleReader {
 
     private void checkAttributeExists(String name, Schema schema, Expression expression) {
         TreeSet<String> names = new TreeSet<>();
-        schema.attributes().forEach(each -> names.add(each.name()));
-        schema.blocks().forEach(each -> names.add(each.name()));
+        schema.attributes().forEach(field -> names.add(field.name()));
+        schema.blocks().forEach(field -> names.add(field.name()));
         if (!names.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown attribute", "There is no attribute \"" + name + "\" to ignore.", expression.range());
@@ -141,12 +141,12 @@ final class LifecycleReader {
                     evaluation.report(Diagnostic.error(
                             "Unknown resource", "There is no " + target.address() + ".", item.range()));
                 }
-                String path = target.readPath().isEmpty()
+                String path = target.attributePath().isEmpty()
                         ? ""
-                        : String.join("", target.readPath()).substring(1);
-                matching.forEach(each -> {
-                    evaluation.addDependency(each);
-                    triggers.add(new Trigger(each, path));
+                        : String.join("", target.attributePath()).substring(1);
+                matching.forEach(address -> {
+                    evaluation.addDependency(address);
+                    triggers.add(new Trigger(address, path));
                 });
             });
         }

@@ -39,10 +39,10 @@ final class ModuleCalls {
     private final ModuleEvaluation parent;
     private final EvaluationState evaluation;
     private final Repetition repetition;
-    private final Lazy<List<Call>> calls;
+    private final Lazy<List<ModuleInstance>> calls;
 
     /** One instance of the module. */
-    private record Call(Address address, ModuleEvaluation module) {}
+    private record ModuleInstance(Address address, ModuleEvaluation module) {}
 
     ModuleCalls(Block block, ModuleEvaluation parent, EvaluationState evaluation) {
         this.block = block;
@@ -50,13 +50,15 @@ final class ModuleCalls {
         this.evaluation = evaluation;
         this.repetition = new Repetition(evaluation);
         Address address = Address.of("module", block.labels().getFirst().text())
-                .in(parent.location().path());
+                .withModule(parent.location().path());
         this.calls = new Lazy<>(address.toString(), block.header(), evaluation, () -> instantiate(address));
     }
 
     /** Returns the evaluation of each instance. Reports errors and returns an empty list if the call is invalid. */
     List<ModuleEvaluation> modules() {
-        return calls.find().orElse(List.of()).stream().map(Call::module).toList();
+        return calls.find().orElse(List.of()).stream()
+                .map(ModuleInstance::module)
+                .toList();
     }
 
     /** Returns the addresses of all resources in all instances. */
@@ -71,9 +73,9 @@ final class ModuleCalls {
      * {@code accessedKey} selects an output or instance, only that is evaluated, so two modules may use each other's
      * outputs as long as those outputs form no cycle.
      */
-    Value referenceValue(Optional<Value> element) {
-        Optional<String> selected = element.flatMap(Conversions::toText).map(Value.Text::text);
-        List<Call> instances = calls.get();
+    Value referenceValue(Optional<Value> accessedKey) {
+        Optional<String> selected = accessedKey.flatMap(Conversions::toText).map(Value.Text::text);
+        List<ModuleInstance> instances = calls.get();
         calls.dependencies().forEach(evaluation::addDependency);
         return switch (repetition.kind(block)) {
             case SINGLE -> instances.getFirst().module().outputs(selected);
@@ -84,19 +86,19 @@ final class ModuleCalls {
             case KEYED -> {
                 TreeMap<String, Value> byKey = new TreeMap<>();
                 boolean hasSelectedInstance = instances.stream()
-                        .anyMatch(call -> call.address().plainKey().equals(selected));
+                        .anyMatch(call -> call.address().unquotedKey().equals(selected));
                 instances.stream()
                         .filter(call -> !hasSelectedInstance
-                                || call.address().plainKey().equals(selected))
+                                || call.address().unquotedKey().equals(selected))
                         .forEach(call -> byKey.put(
-                                call.address().plainKey().orElse(""),
+                                call.address().unquotedKey().orElse(""),
                                 call.module().outputs(Optional.empty())));
                 yield new Entries(byKey);
             }
         };
     }
 
-    private Optional<List<Call>> instantiate(Address address) {
+    private Optional<List<ModuleInstance>> instantiate(Address address) {
         rejectNestedBlocks();
         Optional<String> directory = sourceDirectory();
         Optional<Declarations> declarations = directory.flatMap(parent::declarations);
@@ -111,13 +113,13 @@ final class ModuleCalls {
         }
         SortedSet<Address> explicitDependencies = parent.dependsOn().addresses(block);
         return repetition.expand(block, address, parent.scope()).map(iterations -> {
-            List<Call> instances = new ArrayList<>();
+            List<ModuleInstance> instances = new ArrayList<>();
             for (Repetition.Iteration iteration : iterations) {
                 TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
                 dependencies.addAll(iteration.dependencies());
                 ModuleLocation location =
                         parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
-                instances.add(new Call(
+                instances.add(new ModuleInstance(
                         iteration.address(), parent.createChild(location, declarations.get(), arguments(iteration))));
             }
             return instances;
@@ -152,7 +154,7 @@ final class ModuleCalls {
         }
         String directory =
                 Path.of(parent.location().directory()).resolve(text).normalize().toString();
-        if (parent.location().isWithin(directory)) {
+        if (parent.location().isOwnOrAncestorDirectory(directory)) {
             return reportError(
                     "Recursive module call",
                     "The module in " + (directory.isEmpty() ? "the topology's directory" : "the directory " + directory)

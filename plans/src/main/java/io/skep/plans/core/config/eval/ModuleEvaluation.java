@@ -154,7 +154,7 @@ final class ModuleEvaluation {
         if (location.isRoot()) {
             return;
         }
-        declarations.settings().forEach(this::reportRootOnlyBlock);
+        declarations.skepBlocks().forEach(this::reportRootOnlyBlock);
         declarations.policies().values().forEach(this::reportRootOnlyBlock);
         shared.types().stream()
                 .filter(type -> !type.hasLabel())

@@ -31,8 +31,8 @@ final class ModuleGroup implements Root.Group {
     }
 
     @Override
-    public Optional<Value> member(String name, Optional<Value> element) {
-        return Optional.ofNullable(modules.get(name)).map(module -> module.referenceValue(element));
+    public Optional<Value> member(String name, Optional<Value> accessedKey) {
+        return Optional.ofNullable(modules.get(name)).map(module -> module.referenceValue(accessedKey));
     }
 
     @Override

@@ -40,7 +40,7 @@ final class Repetition {
     }
 
     /** How a block is repeated. */
-    enum Kind {
+    enum RepetitionKind {
         SINGLE,
         COUNTED,
         KEYED
@@ -52,11 +52,11 @@ final class Repetition {
      */
     record Iteration(Address address, Scope scope, SortedSet<Address> dependencies) {}
 
-    Kind kind(Block block) {
+    RepetitionKind kind(Block block) {
         if (block.body().attribute("for_each").isPresent()) {
-            return Kind.KEYED;
+            return RepetitionKind.KEYED;
         }
-        return block.body().attribute("count").isPresent() ? Kind.COUNTED : Kind.SINGLE;
+        return block.body().attribute("count").isPresent() ? RepetitionKind.COUNTED : RepetitionKind.SINGLE;
     }
 
     /**

@@ -3,7 +3,7 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
-import io.skep.plans.core.config.eval.DirectivesReader.Collector;
+import io.skep.plans.core.config.eval.DirectivesReader.DirectiveCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
@@ -29,7 +29,7 @@ final class ResourceAssembly {
     private final Beside files;
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
-    private final Collector collector = new Collector();
+    private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
      * Maps the address of each block instance that produces no resource with that address to the addresses that its
@@ -60,7 +60,7 @@ final class ResourceAssembly {
     }
 
     /** Returns the collector for the directives of all modules. */
-    Collector collector() {
+    DirectiveCollector collector() {
         return collector;
     }
 

@@ -32,7 +32,7 @@ final class SingletonBlock implements Root.Group {
     }
 
     @Override
-    public Optional<Value> member(String name, Optional<Value> element) {
+    public Optional<Value> member(String name, Optional<Value> accessedKey) {
         return whole() instanceof Entries(var entries) ? Optional.ofNullable(entries.get(name)) : Optional.empty();
     }
 

@@ -5,9 +5,9 @@ import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.TopologyDigest;
 import io.skep.plans.core.config.blocks.Declarations;
-import io.skep.plans.core.config.blocks.StateBlock;
-import io.skep.plans.core.config.blocks.TopologyName;
-import io.skep.plans.core.config.files.DirectorySiblings;
+import io.skep.plans.core.config.blocks.StateBlockReader;
+import io.skep.plans.core.config.blocks.TopologyNameReader;
+import io.skep.plans.core.config.files.ReferencedFiles;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.core.config.scope.VariableValue;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class TopologyEvaluation {
 
     private final Path directory;
-    private final DirectorySiblings files;
+    private final ReferencedFiles files;
     private final String workspace;
     private final Declarations declarations;
     private final ModuleDirectories moduleDirectories;
@@ -45,12 +45,12 @@ public final class TopologyEvaluation {
     public TopologyEvaluation(
             Path directory,
             String workspace,
-            Outside environment,
+            Outside outside,
             List<BlockType> types,
             Declarations declarations,
             Map<String, VariableValue> variableValues,
             ModuleDirectories moduleDirectories,
-            DirectorySiblings files,
+            ReferencedFiles files,
             Diagnostics diagnostics) {
         this.directory = directory;
         this.files = files;
@@ -58,7 +58,7 @@ public final class TopologyEvaluation {
         this.declarations = declarations;
         this.moduleDirectories = moduleDirectories;
         this.diagnostics = diagnostics;
-        this.evaluator = new Evaluator(Functions.in(directory, environment));
+        this.evaluator = new Evaluator(Functions.in(directory, outside));
         this.evaluation = new EvaluationState(evaluator, diagnostics);
         this.root = new ModuleEvaluation(
                 new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, evaluation),
@@ -71,9 +71,9 @@ public final class TopologyEvaluation {
     public Optional<Topology> evaluate(List<SourceFile> sources) {
         ResourceAssembly assembly = new ResourceAssembly(evaluation, files);
         root.assemble(assembly);
-        String name = new TopologyName(declarations.settings(), evaluation).resolve(directory, workspace);
-        new StateBlock(evaluation, Scope.of(Map.of("var", root.variables().root())))
-                .read(declarations.settings(), name, workspace);
+        String name = new TopologyNameReader(declarations.skepBlocks(), evaluation).resolve(directory, workspace);
+        new StateBlockReader(evaluation, Scope.of(Map.of("var", root.variables().root())))
+                .read(declarations.skepBlocks(), name, workspace);
         SortedMap<Address, Resource> resources = assembly.resources();
         Directives directives = assembly.directives();
         if (diagnostics.hasErrors()) {

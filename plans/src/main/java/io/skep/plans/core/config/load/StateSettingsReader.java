@@ -4,12 +4,12 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.blocks.Declarations;
-import io.skep.plans.core.config.blocks.StateBlock;
-import io.skep.plans.core.config.blocks.TopologyName;
+import io.skep.plans.core.config.blocks.StateBlockReader;
+import io.skep.plans.core.config.blocks.TopologyNameReader;
 import io.skep.plans.core.config.eval.Variables;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.files.TopologyShapes;
-import io.skep.plans.core.config.files.VariableFiles;
+import io.skep.plans.core.config.files.VariableValueCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.core.config.scope.VariableValue;
@@ -54,8 +54,8 @@ public final class StateSettingsReader {
         if (!Files.isDirectory(directory)) {
             return defaultSettings(directory);
         }
-        Diagnostics deferredDiagnostics = new Diagnostics();
-        TopologyFiles files = new TopologyFiles(new ArrayList<>(), deferredDiagnostics);
+        Diagnostics ignoredDiagnostics = new Diagnostics();
+        TopologyFiles files = new TopologyFiles(new ArrayList<>(), ignoredDiagnostics);
         return readSettings(directory, files.readTopology(directory), Map.of(), inputs, true);
     }
 
@@ -81,35 +81,35 @@ public final class StateSettingsReader {
         if (documents.stream().noneMatch(document -> document.text().contains("skep"))) {
             return defaultSettings(directory);
         }
-        Diagnostics deferredDiagnostics = new Diagnostics();
-        DocumentReader reader = new DocumentReader(TopologyShapes.of(types), deferredDiagnostics);
+        Diagnostics ignoredDiagnostics = new Diagnostics();
+        DocumentReader reader = new DocumentReader(TopologyShapes.of(types), ignoredDiagnostics);
         Declarations declarations = new Declarations(
                 types,
                 documents.stream()
                         .flatMap(source -> reader.read(source).stream())
                         .toList(),
-                deferredDiagnostics);
-        VariableFiles files = new VariableFiles(
+                ignoredDiagnostics);
+        VariableValueCollector valueCollector = new VariableValueCollector(
                 declarations.variables().keySet(),
-                new TopologyFiles(new ArrayList<>(), deferredDiagnostics),
-                deferredDiagnostics);
-        files.addEnvironment(environment);
+                new TopologyFiles(new ArrayList<>(), ignoredDiagnostics),
+                ignoredDiagnostics);
+        valueCollector.addEnvironment(environment);
         if (loadVariableFiles) {
-            files.addDirectory(directory);
+            valueCollector.addDirectory(directory);
         }
-        files.addInputs(inputs);
-        Map<String, VariableValue> variableValues = new TreeMap<>(files.values());
+        valueCollector.addInputs(inputs);
+        Map<String, VariableValue> variableValues = new TreeMap<>(valueCollector.values());
         savedValues.forEach((name, value) -> variableValues.put(name, new VariableValue.Saved(value)));
 
         Diagnostics diagnostics = new Diagnostics();
         EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
         Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
-        StateSettings.Name name = new TopologyName(
-                        declarations.settings(),
-                        new EvaluationState(new Evaluator(Functions.in(directory)), deferredDiagnostics))
+        StateSettings.BareName name = new TopologyNameReader(
+                        declarations.skepBlocks(),
+                        new EvaluationState(new Evaluator(Functions.in(directory)), ignoredDiagnostics))
                 .resolve(directory);
-        StateSettings stateSettings = new StateBlock(evaluation, Scope.of(Map.of("var", variables.root())))
-                .read(declarations.settings(), name.text(), workspace())
+        StateSettings stateSettings = new StateBlockReader(evaluation, Scope.of(Map.of("var", variables.root())))
+                .read(declarations.skepBlocks(), name.text(), workspace())
                 .withName(name);
         // Warnings are reported when the topology is evaluated.
         diagnostics.list().stream()
@@ -124,8 +124,8 @@ public final class StateSettingsReader {
     }
 
     private StateSettings defaultSettings(Path directory) {
-        String name = TopologyName.fromDirectory(directory);
-        return StateSettings.defaults(name, workspace()).withName(new StateSettings.Name(name, false));
+        String name = TopologyNameReader.fromDirectory(directory);
+        return StateSettings.defaults(name, workspace()).withName(new StateSettings.BareName(name, false));
     }
 
     private static void fail(Diagnostic problem) {

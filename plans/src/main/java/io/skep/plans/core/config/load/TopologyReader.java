@@ -11,11 +11,11 @@ import io.skep.plans.core.config.eval.ModuleDirectories;
 import io.skep.plans.core.config.eval.Policy;
 import io.skep.plans.core.config.eval.TopologyEvaluation;
 import io.skep.plans.core.config.eval.Variables;
-import io.skep.plans.core.config.files.DirectorySiblings;
 import io.skep.plans.core.config.files.LocalEnvironment;
+import io.skep.plans.core.config.files.ReferencedFiles;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.files.TopologyShapes;
-import io.skep.plans.core.config.files.VariableFiles;
+import io.skep.plans.core.config.files.VariableValueCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
@@ -99,14 +99,14 @@ public final class TopologyReader {
     /** Returns an expression session for the topology in a directory, or for an empty topology if there is none. */
     public ExpressionSession expressionSession(Path directory, Collection<VariableInput> inputs) {
         TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
-        Path absolute = directoryOf(directory);
+        Path absolutePath = directoryOf(directory);
         Declarations declarations = parseDeclarations(topologyFiles.readIfPresent(directory));
         ModuleDirectories modules = new ModuleDirectories(
-                path -> topologyFiles.readModule(absolute.resolve(path), path), this::parseDeclarations);
+                path -> topologyFiles.readModule(absolutePath.resolve(path), path), this::parseDeclarations);
         return createEvaluation(
-                        absolute,
+                        absolutePath,
                         declarations,
-                        collectVariableValues(absolute, topologyFiles, declarations, inputs),
+                        collectVariableValues(absolutePath, topologyFiles, declarations, inputs),
                         modules,
                         Map.of())
                 .expressionSession();
@@ -208,7 +208,7 @@ public final class TopologyReader {
             Map<String, String> savedSources) {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
         LocalEnvironment localEnvironment = new LocalEnvironment(environment, directory);
-        DirectorySiblings siblings = new DirectorySiblings(directory, environment, savedSources, files);
+        ReferencedFiles referencedFiles = new ReferencedFiles(directory, environment, savedSources, files);
         return new TopologyEvaluation(
                 directory,
                 workspace,
@@ -217,7 +217,7 @@ public final class TopologyReader {
                 declarations,
                 variableValues,
                 modules,
-                siblings,
+                referencedFiles,
                 diagnostics);
     }
 
@@ -251,26 +251,27 @@ public final class TopologyReader {
 
     private Map<String, VariableValue> collectVariableValues(
             Path directory, TopologyFiles topologyFiles, Declarations declarations, Collection<VariableInput> inputs) {
-        VariableFiles variables = new VariableFiles(declarations, topologyFiles, diagnostics);
-        variables.addEnvironment(environment);
-        variables.addDirectory(directory);
-        variables.addInputs(inputs);
-        return variables.values();
+        VariableValueCollector valueCollector = new VariableValueCollector(declarations, topologyFiles, diagnostics);
+        valueCollector.addEnvironment(environment);
+        valueCollector.addDirectory(directory);
+        valueCollector.addInputs(inputs);
+        return valueCollector.values();
     }
 
     private Map<String, VariableValue> collectVariableValues(
             Declarations declarations, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
-        VariableFiles variables = new VariableFiles(declarations, new TopologyFiles(files, diagnostics), diagnostics);
-        variables.addEnvironment(environment);
-        variables.addInputs(inputs);
-        Map<String, VariableValue> variableValues = new TreeMap<>(variables.values());
+        VariableValueCollector valueCollector =
+                new VariableValueCollector(declarations, new TopologyFiles(files, diagnostics), diagnostics);
+        valueCollector.addEnvironment(environment);
+        valueCollector.addInputs(inputs);
+        Map<String, VariableValue> variableValues = new TreeMap<>(valueCollector.values());
         savedValues.forEach((name, value) -> variableValues.put(name, new VariableValue.Saved(value)));
         return variableValues;
     }
 
     private static Path directoryOf(Path fileOrDirectory) {
-        Path absolute = fileOrDirectory.toAbsolutePath().normalize();
-        Path parent = absolute.getParent();
-        return Files.isDirectory(absolute) || parent == null ? absolute : parent;
+        Path absolutePath = fileOrDirectory.toAbsolutePath().normalize();
+        Path parent = absolutePath.getParent();
+        return Files.isDirectory(absolutePath) || parent == null ? absolutePath : parent;
     }
 }

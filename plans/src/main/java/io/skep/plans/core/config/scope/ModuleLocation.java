@@ -43,7 +43,7 @@ public record ModuleLocation(
     }
 
     /** Returns whether a directory is the source of this module or of one of its ancestors. */
-    public boolean isWithin(String candidate) {
+    public boolean isOwnOrAncestorDirectory(String candidate) {
         return ancestorDirectories.contains(candidate);
     }
 

@@ -57,7 +57,7 @@ public final class ValueGroup implements Root.Group {
     }
 
     @Override
-    public Optional<Value> member(String name, Optional<Value> element) {
+    public Optional<Value> member(String name, Optional<Value> accessedKey) {
         return Optional.ofNullable(values.get(name)).map(this::resolve);
     }
 

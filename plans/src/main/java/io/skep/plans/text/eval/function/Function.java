@@ -36,19 +36,19 @@ public final class Function {
         return new Function(name);
     }
 
-    Function param(ParameterType type, String parameter) {
-        parameters.add(new FunctionParameter(parameter, type));
+    Function param(ParameterType type, String parameterName) {
+        parameters.add(new FunctionParameter(parameterName, type));
         requiredCount = parameters.size();
         return this;
     }
 
-    Function optionalParam(ParameterType type, String parameter) {
-        parameters.add(new FunctionParameter(parameter, type));
+    Function optionalParam(ParameterType type, String parameterName) {
+        parameters.add(new FunctionParameter(parameterName, type));
         return this;
     }
 
-    Function varargs(ParameterType type, String parameter) {
-        variadicParameter = new FunctionParameter(parameter, type);
+    Function varargs(ParameterType type, String parameterName) {
+        variadicParameter = new FunctionParameter(parameterName, type);
         return this;
     }
 

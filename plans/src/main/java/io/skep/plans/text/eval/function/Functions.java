@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Functions {
 
-    private final Supplier<List<List<Function>>> families;
+    private final Supplier<List<List<Function>>> categories;
     private @Nullable Map<String, Function> byName;
 
     private final Outside outside;
 
-    private Functions(Supplier<List<List<Function>>> families, Outside outside) {
-        this.families = families;
+    private Functions(Supplier<List<List<Function>>> categories, Outside outside) {
+        this.categories = categories;
         this.outside = outside;
     }
 
@@ -39,7 +39,7 @@ public final class Functions {
 
     /** Creates the built-in functions for a topology that may read environment variables and run programs. */
     public static Functions in(Path directory, Outside outside) {
-        return new Functions(in(directory).families, outside);
+        return new Functions(in(directory).categories, outside);
     }
 
     /** Creates the built-in functions with the clock for {@code plantimestamp}, which is read at most once. */
@@ -94,8 +94,8 @@ public final class Functions {
         Map<String, Function> index = byName;
         if (index == null) {
             index = new TreeMap<>();
-            for (List<Function> family : families.get()) {
-                for (Function function : family) {
+            for (List<Function> category : categories.get()) {
+                for (Function function : category) {
                     index.put(function.name(), function);
                 }
             }

@@ -35,8 +35,8 @@ final class YamlDecoder {
                 throw FunctionArguments.invalidArgument(0, "Invalid YAML: the string is empty.");
             }
             return new YamlDecoder().decode(YamlInput.load(yaml, new CoreSchema()));
-        } catch (YamlInput.NestingTooDeepException tooDeep) {
-            throw FunctionArguments.invalidArgument(0, "The YAML is " + tooDeep.getMessage() + ".");
+        } catch (YamlInput.NestingTooDeepException e) {
+            throw FunctionArguments.invalidArgument(0, "The YAML is " + e.getMessage() + ".");
         } catch (MarkedYamlEngineException e) {
             int line = YamlInput.line(e.getProblemMark());
             throw FunctionArguments.invalidArgument(0, "Invalid YAML on line " + line + ": " + e.getProblem() + ".");

@@ -80,7 +80,7 @@ class ModulesTest {
                 .extracting(Address::toString)
                 .contains("module.shop[\"north\"].service.web", "module.shop[\"south\"].service.web");
         assertThat(topology.outputs().get("south")).isEqualTo(Values.number(3));
-        assertThat(Address.parse("module.shop[\"south\"].service.web").plainName())
+        assertThat(Address.parse("module.shop[\"south\"].service.web").dashedName())
                 .isEqualTo("shop-south-web");
     }
 

@@ -37,7 +37,7 @@ class OutputConditionsTest {
 
     @Test
     void reads_output_preconditions_in_child_modules() {
-        assertThat(withModuleCall().topology().directives().outputs())
+        assertThat(withModuleCall().topology().directives().outputPreconditions())
                 .singleElement()
                 .satisfies(output -> {
                     assertThat(output.name()).isEqualTo("module.shop.output.words");

@@ -130,7 +130,7 @@ class TopologyReaderTest {
         Later unknown = (Later) Values.itemsOf(service.spec(), "args").get(1);
         assertThat(unknown.origins()).containsExactly(new Origin("host.worker[\"delta\"]", "address"));
         assertThat(unknown.source().expression()).isEqualTo("\"${host.worker[\"delta\"].address}:80\"");
-        assertThat(service.dependencies()).containsExactly(Address.each("host", "worker", "delta"));
+        assertThat(service.dependencies()).containsExactly(Address.ofKey("host", "worker", "delta"));
     }
 
     @Test
@@ -169,7 +169,7 @@ class TopologyReaderTest {
                         }
                         """).resource("service.s[\"delta\"]");
 
-        assertThat(service.dependencies()).containsExactly(Address.each("host", "worker", "delta"));
+        assertThat(service.dependencies()).containsExactly(Address.ofKey("host", "worker", "delta"));
         assertThat(ValuePrinter.print(
                         ((Later) service.spec().get("image")).source().captured()))
                 .isEqualTo("{each = {key = \"delta\"}, host = {worker = {delta = {address = (known after apply)}}}}");

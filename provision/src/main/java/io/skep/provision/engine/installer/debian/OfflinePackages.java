@@ -88,9 +88,9 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
 
     @Override
     public List<String> rollbackVersions(String listing) {
-        SortedMap<String, List<String>> all = AptMadison.parseVersions(listing);
+        SortedMap<String, List<String>> versionsByPackage = AptMadison.parseVersions(listing);
         return Stream.of(DOCKER_CE, "docker.io")
-                .flatMap(engine -> all.getOrDefault(engine, List.of()).stream())
+                .flatMap(engine -> versionsByPackage.getOrDefault(engine, List.of()).stream())
                 .toList();
     }
 
@@ -129,7 +129,7 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     private static String filterByDirectory(String directory, String listing) {
         return listing.lines()
                 .filter(line -> line.contains(directory + " "))
-                .reduce("", (all, line) -> all + line + "\n");
+                .reduce("", (filtered, line) -> filtered + line + "\n");
     }
 
     @Override

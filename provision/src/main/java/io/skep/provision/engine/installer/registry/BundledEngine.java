@@ -29,7 +29,7 @@ public final class BundledEngine {
     private BundledEngine() {}
 
     /** Returns the engine file to install if the bundle contains an engine part of the given kind. */
-    static Optional<InstallerFile> enginePart(Entries spec, BundlePart.Kind kind) {
+    static Optional<InstallerFile> enginePart(Entries spec, BundlePart.PartKind kind) {
         Entries bundle = Values.entriesOf(spec, BUNDLE_KEY);
         return Values.textOf(bundle, kind.key())
                 .map(name -> new InstallerFile(

@@ -78,7 +78,7 @@ public final class EngineSources {
                         + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case BUNDLE ->
                 "the engine in the bundle is for "
-                        + (BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES)
+                        + (BundledEngine.enginePart(spec, BundlePart.PartKind.PACKAGES)
                                         .isPresent()
                                 ? "Debian and Ubuntu"
                                 : "Linux with systemd")
@@ -133,10 +133,10 @@ public final class EngineSources {
     }
 
     private static Optional<EngineInstaller> bundleInstaller(Entries spec) {
-        return BundledEngine.enginePart(spec, BundlePart.Kind.ARCHIVE)
+        return BundledEngine.enginePart(spec, BundlePart.PartKind.ARCHIVE)
                 .<EngineInstaller>map(BinaryArchive::new)
-                .or(() ->
-                        BundledEngine.enginePart(spec, BundlePart.Kind.PACKAGES).map(OfflinePackages::new));
+                .or(() -> BundledEngine.enginePart(spec, BundlePart.PartKind.PACKAGES)
+                        .map(OfflinePackages::new));
     }
 
     /**

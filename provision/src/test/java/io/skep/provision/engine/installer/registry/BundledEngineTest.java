@@ -14,7 +14,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.bundle.BundleBuilder;
-import io.skep.provision.bundle.BundleBuilder.Engine;
+import io.skep.provision.bundle.BundleBuilder.EngineSelection;
 import io.skep.provision.bundle.FakePrograms;
 import io.skep.provision.bundle.FileDigest;
 import io.skep.provision.engine.EngineType;
@@ -55,7 +55,7 @@ class BundledEngineTest {
     void createBundleAndHost() throws Exception {
         FakePrograms.writeEngineArchive(directory.resolve("docker-28.5.2.tgz"));
         sha256 = FileDigest.of(directory.resolve("docker-28.5.2.tgz")).sha256();
-        buildBundle(new Engine.Archive(directory.resolve("docker-28.5.2.tgz")), "redis:7");
+        buildBundle(new EngineSelection.Archive(directory.resolve("docker-28.5.2.tgz")), "redis:7");
         context = new FakeHostContext(directory).withHost("real", engine.host);
         String installDirectory = "/usr/local/libexec/skep-docker/" + sha256.substring(0, 16);
         engine.host.stub("test -x", 1, "").stub("for folder in", 0, installDirectory + " 28.5.2\n");
@@ -133,11 +133,11 @@ class BundledEngineTest {
 
     @Test
     void rejects_a_bundle_that_is_missing_has_no_engine_or_has_the_wrong_architecture() throws Exception {
-        buildBundle(new Engine.None(), "redis:7");
+        buildBundle(new EngineSelection.None(), "redis:7");
         assertThat(firstProblem(Optional.empty())).endsWith("contains only images and no Docker Engine to install.");
 
         FakePrograms.writeEngineArchive(directory.resolve("docker.tgz"));
-        buildBundle(new Engine.Archive(directory.resolve("docker.tgz")));
+        buildBundle(new EngineSelection.Archive(directory.resolve("docker.tgz")));
         engine.host.stub("os-release", 0, "system=debian\ninit=systemd\narchitecture=aarch64\n");
         context = new FakeHostContext(directory).withHost("real", engine.host);
         assertThat(firstProblem(Optional.empty()))
@@ -176,7 +176,7 @@ class BundledEngineTest {
                 .contains("Set source = \"bundle\" to install the bundle's engine");
     }
 
-    private void buildBundle(Engine bundledEngine, String... images) throws InterruptedException {
+    private void buildBundle(EngineSelection bundledEngine, String... images) throws InterruptedException {
         new BundleBuilder(directory.resolve("site.skepbundle"), bundledEngine, new TreeSet<>(List.of(images)))
                 .build(new FakePrograms().programs());
     }

@@ -1,0 +1,78 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.ControlCharacters;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.plan.PlanMetadata;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Renders a change on one line: its symbol, its address, and the changed attributes or the reason for the change. */
+final class ChangeLineRenderer {
+    private static final int MAX_ATTRIBUTE_NAMES = 6;
+
+    private final AnsiStyle style;
+    private final PlanMetadata metadata;
+
+    ChangeLineRenderer(AnsiStyle style, PlanMetadata metadata) {
+        this.style = style;
+        this.metadata = metadata;
+    }
+
+    String render(Change change) {
+        String symbol = " ".repeat(Math.max(0, 3 - change.symbol().length())) + style.symbol(change.symbol());
+        String note = ControlCharacters.escapeName(String.join("; ", notes(change)));
+        return symbol + " " + ControlCharacters.escapeName(change.address())
+                + (note.isEmpty() ? "" : style.faint("  (" + note + ")"));
+    }
+
+    private List<String> notes(Change change) {
+        List<String> notes = new ArrayList<>();
+        Address previousAddress = metadata.moves().get(change.address());
+        if (previousAddress != null) {
+            notes.add("moved from " + previousAddress);
+        }
+        String importId = metadata.imports().get(change.address());
+        if (importId != null) {
+            notes.add("imported from \"" + importId + "\"");
+        }
+        String detail = describe(change);
+        if (!detail.isEmpty()) {
+            notes.add(detail);
+        }
+        return notes;
+    }
+
+    private static String describe(Change change) {
+        return switch (change) {
+            case Change.NoOp _ -> "";
+            case Change.Create create -> create.resumed() ? "already exists" : "";
+            case Change.Update update -> attributeNames(update.differences());
+            case Change.Replace replace ->
+                switch (replace.cause()) {
+                    case DIFFERENCES, NEEDS -> attributeNames(replace.differences());
+                    case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
+                };
+            case Change.Delete delete -> delete.reason();
+            case Change.Forget forget -> forget.reason();
+        };
+    }
+
+    /** The planner stores the replacement of a dependency as a difference at the path {@code needs}. */
+    private static String attributeName(Difference difference) {
+        return difference.path().equals("needs") ? "a dependency is replaced" : difference.path();
+    }
+
+    private static String attributeNames(List<Difference> differences) {
+        List<String> names = differences.stream()
+                .map(ChangeLineRenderer::attributeName)
+                .distinct()
+                .toList();
+        String listedNames = String.join(", ", names.subList(0, Math.min(MAX_ATTRIBUTE_NAMES, names.size())));
+        return names.size() > MAX_ATTRIBUTE_NAMES
+                ? listedNames + " and " + (names.size() - MAX_ATTRIBUTE_NAMES) + " more"
+                : listedNames;
+    }
+}

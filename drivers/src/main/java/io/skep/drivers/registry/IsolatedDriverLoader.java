@@ -1,0 +1,114 @@
+package io.skep.drivers.registry;
+
+import io.skep.drivers.Driver;
+import io.skep.drivers.PowerControl;
+import io.skep.plans.failure.UserError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/**
+ * Loads a driver from a directory of jars, one of which declares it in {@code
+ * META-INF/services/io.skep.drivers.Driver}. The driver has its own class loader, which sees skep's classes but not
+ * skep's libraries, so library versions cannot conflict.
+ */
+final class IsolatedDriverLoader {
+
+    private IsolatedDriverLoader() {}
+
+    /**
+     * Loads the driver from the jars in a directory.
+     *
+     * @throws UserError if they contain no driver, or a driver with another name
+     */
+    static Driver load(String name, Path directory) {
+        // Never closed, because the driver may load classes for as long as skep runs.
+        URLClassLoader loader = new URLClassLoader(name, listJars(directory), new SkepOnlyClassLoader());
+        Optional<Driver> driver = withContextClassLoader(
+                loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
+        if (driver.isEmpty()) {
+            throw new UserError(
+                    "The directory " + directory + " contains no driver. One of its jars must declare the driver in"
+                            + " META-INF/services/io.skep.drivers.Driver.");
+        }
+        if (!driver.get().name().equals(name)) {
+            throw new UserError("The directory " + directory + " contains the driver \""
+                    + driver.get().name() + "\". Rename the directory to match the driver.");
+        }
+        return (Driver) Proxy.newProxyInstance(
+                Driver.class.getClassLoader(),
+                driver.get() instanceof PowerControl
+                        ? new Class<?>[] {Driver.class, PowerControl.class}
+                        : new Class<?>[] {Driver.class},
+                (_, method, args) -> call(loader, driver.get(), method, args));
+    }
+
+    private static URL[] listJars(Path directory) {
+        List<URL> jars = new ArrayList<>();
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path jar : files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList()) {
+                jars.add(jar.toUri().toURL());
+            }
+        } catch (MalformedURLException impossible) {
+            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the driver in " + directory, e);
+        }
+        return jars.toArray(URL[]::new);
+    }
+
+    private static Object call(ClassLoader loader, Driver driver, Method method, Object[] args) throws Throwable {
+        try {
+            return withContextClassLoader(loader, () -> method.invoke(driver, args));
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    private interface ThrowingSupplier<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    /** Runs an action with the given context class loader, which cloud SDKs use to find their components. */
+    private static <T, E extends Exception> T withContextClassLoader(ClassLoader loader, ThrowingSupplier<T, E> action)
+            throws E {
+        Thread thread = Thread.currentThread();
+        ClassLoader previous = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            return action.run();
+        } finally {
+            thread.setContextClassLoader(previous);
+        }
+    }
+
+    /** Exposes the JDK's classes and skep's own, but none of skep's libraries. */
+    private static final class SkepOnlyClassLoader extends ClassLoader {
+
+        SkepOnlyClassLoader() {
+            super(ClassLoader.getPlatformClassLoader());
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (name.startsWith("io.skep.")) {
+                return IsolatedDriverLoader.class.getClassLoader().loadClass(name);
+            }
+            throw new ClassNotFoundException(name);
+        }
+    }
+}

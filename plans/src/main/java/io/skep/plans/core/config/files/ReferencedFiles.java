@@ -1,0 +1,83 @@
+package io.skep.plans.core.config.files;
+
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
+import io.skep.plans.topology.Beside;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reads the files that blocks refer to, such as Compose files, relative to the topology's directory. If the topology
+ * comes from a saved plan that contains a document, uses the saved text instead of the file.
+ */
+public final class ReferencedFiles implements Beside {
+
+    /**
+     * The prefix of these documents' names in a saved plan. It distinguishes them from the source files of the topology
+     * and its modules, whose names never have it.
+     */
+    private static final String NAME_PREFIX = "./";
+
+    private final Path directory;
+    private final Map<String, String> environment;
+    private final Map<String, String> savedSources;
+    private final List<SourceFile> loadedFiles;
+    private final SortedMap<String, SourceFile> documents = new TreeMap<>();
+
+    /**
+     * Creates a reader for the given directory.
+     *
+     * @param savedSources the sources of a saved plan, or an empty map if the topology is loaded from disk
+     * @param loadedFiles the list that loaded documents are added to, so that diagnostics can quote them
+     */
+    public ReferencedFiles(
+            Path directory,
+            Map<String, String> environment,
+            Map<String, String> savedSources,
+            List<SourceFile> loadedFiles) {
+        this.directory = directory;
+        this.environment = Map.copyOf(environment);
+        this.savedSources = Map.copyOf(savedSources);
+        this.loadedFiles = loadedFiles;
+    }
+
+    @Override
+    public SourceFile document(String path) throws IOException {
+        SourceFile cached = documents.get(path);
+        if (cached != null) {
+            return cached;
+        }
+        String text = savedSources.get(NAME_PREFIX + path);
+        SourceFile document = new SourceFile(path, text == null ? UserFiles.readText(directory.resolve(path)) : text);
+        documents.put(path, document);
+        loadedFiles.add(document);
+        return document;
+    }
+
+    @Override
+    public byte[] bytes(String path) throws IOException {
+        return UserFiles.readBytes(directory.resolve(path));
+    }
+
+    @Override
+    public Path path(String relativePath) {
+        return directory.resolve(relativePath).toAbsolutePath().normalize();
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    /** Returns the text of the documents read so far, keyed by their names in a saved plan. */
+    public SortedMap<String, String> sources() {
+        TreeMap<String, String> sources = new TreeMap<>();
+        documents.forEach((path, document) -> sources.put(NAME_PREFIX + path, document.text()));
+        return Collections.unmodifiableSortedMap(sources);
+    }
+}

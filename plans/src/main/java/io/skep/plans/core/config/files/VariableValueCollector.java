@@ -1,0 +1,177 @@
+package io.skep.plans.core.config.files;
+
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.config.blocks.Declarations;
+import io.skep.plans.core.config.scope.VariableValue;
+import io.skep.plans.hcl.data.BlockShapes;
+import io.skep.plans.hcl.data.DocumentReader;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.ObjectConstructor;
+import io.skep.plans.hcl.syntax.ObjectEntry;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Value;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Collects the values provided for variables, from lowest to highest precedence: the environment, {@code
+ * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order.
+ */
+public final class VariableValueCollector {
+
+    private static final String ENVIRONMENT_PREFIX = "SKEP_VAR_";
+
+    private final Set<String> declaredNames;
+    private final TopologyFiles files;
+    private final Diagnostics diagnostics;
+    private final Map<String, VariableValue> values = new TreeMap<>();
+
+    private final boolean mayBeSensitive;
+
+    /** Creates a collector that assumes that the variable files contain sensitive values. */
+    public VariableValueCollector(Set<String> declaredNames, TopologyFiles files, Diagnostics diagnostics) {
+        this(declaredNames, true, files, diagnostics);
+    }
+
+    public VariableValueCollector(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
+        this(declarations.variables().keySet(), declarations.hasSensitiveVariable(), files, diagnostics);
+    }
+
+    private VariableValueCollector(
+            Set<String> declaredNames, boolean mayBeSensitive, TopologyFiles files, Diagnostics diagnostics) {
+        this.declaredNames = declaredNames;
+        this.mayBeSensitive = mayBeSensitive;
+        this.files = files;
+        this.diagnostics = diagnostics;
+    }
+
+    public Map<String, VariableValue> values() {
+        return values;
+    }
+
+    public void addEnvironment(Map<String, String> environment) {
+        for (String name : declaredNames) {
+            String text = environment.get(ENVIRONMENT_PREFIX + name);
+            if (text != null) {
+                values.put(name, new VariableValue.Raw(text, ENVIRONMENT_PREFIX + name));
+            }
+        }
+    }
+
+    /** Adds the automatically loaded variable files of a directory. */
+    public void addDirectory(Path directory) {
+        files.variableFiles(directory).forEach(this::addFile);
+    }
+
+    public void addInputs(Collection<VariableInput> inputs) {
+        for (VariableInput input : inputs) {
+            switch (input) {
+                case VariableInput.VarFile(Path file) -> addFile(file);
+                case VariableInput.Flag(String name, String text) -> addFlag(name, text);
+                case VariableInput.Computed(String name, Value value, SourceRange range) ->
+                    add(name, range, new VariableValue.Computed(value, range));
+            }
+        }
+    }
+
+    private void addFlag(String name, String text) {
+        if (!declaredNames.contains(name)) {
+            Diagnostic diagnostic = Diagnostic.error(
+                    "Unknown variable", "There is no variable named \"" + name + "\", but -var sets it.");
+            diagnostics.add(NameSuggester.hint(name, declaredNames)
+                    .map(diagnostic::withHint)
+                    .orElse(diagnostic));
+            return;
+        }
+        values.put(name, new VariableValue.Raw(text, "-var " + name));
+    }
+
+    private void addFile(Path file) {
+        files.readVariableFile(file).ifPresent(source -> {
+            Diagnostics syntaxDiagnostics = new Diagnostics();
+            List<AttributeSyntax> attributes = source.text().stripLeading().startsWith("{")
+                    ? parseObject(source, syntaxDiagnostics)
+                    : parseBody(source, syntaxDiagnostics);
+            syntaxDiagnostics.forEach(problem -> diagnostics.add(mayBeSensitive ? problem.redacted() : problem));
+            // After a syntax error, part of a sensitive value may have been parsed as a name. Skip undeclared names so
+            // that no error quotes them.
+            attributes.stream()
+                    .filter(attribute -> declaredNames.contains(attribute.name())
+                            || !(mayBeSensitive && syntaxDiagnostics.hasErrors()))
+                    .forEach(this::add);
+        });
+    }
+
+    private List<AttributeSyntax> parseBody(SourceFile source, Diagnostics syntaxDiagnostics) {
+        var body = HclSyntax.parseHcl(source, syntaxDiagnostics).body();
+        for (Block block : body.blocks()) {
+            diagnostics.error("Unexpected block", "A variable file may contain only attributes.", block.header());
+        }
+        return body.attributes();
+    }
+
+    /**
+     * Parses a file that contains one object: as JSON if possible, or else as an HCL object, which allows comments and
+     * trailing commas.
+     */
+    private List<AttributeSyntax> parseObject(SourceFile source, Diagnostics syntaxDiagnostics) {
+        Diagnostics jsonDiagnostics = new Diagnostics();
+        Body json = new DocumentReader(BlockShapes.NONE, jsonDiagnostics)
+                .readJson(source)
+                .body();
+        if (!jsonDiagnostics.hasErrors()) {
+            return json.attributes();
+        }
+        var expression = HclSyntax.parseExpression(source, syntaxDiagnostics).orElse(null);
+        if (!(expression instanceof ObjectConstructor object)) {
+            if (expression != null) {
+                diagnostics.error(
+                        "Invalid variable file",
+                        "A variable file must contain attributes or a single object.",
+                        expression.range());
+            }
+            return List.of();
+        }
+        List<AttributeSyntax> attributes = new ArrayList<>();
+        for (ObjectEntry entry : object.entries()) {
+            if (entry.key() instanceof Literal.Text name) {
+                attributes.add(new AttributeSyntax(name.value(), name.range(), entry.value(), entry.range()));
+            } else {
+                diagnostics.error(
+                        "Invalid name",
+                        "A variable name must be a literal string.",
+                        entry.key().range());
+            }
+        }
+        return attributes;
+    }
+
+    private void add(AttributeSyntax attribute) {
+        add(attribute.name(), attribute.nameRange(), new VariableValue.FromFile(attribute.expression()));
+    }
+
+    private void add(String name, SourceRange range, VariableValue variableValue) {
+        if (declaredNames.contains(name)) {
+            values.put(name, variableValue);
+            return;
+        }
+        Diagnostic diagnostic =
+                Diagnostic.error("Unknown variable", "There is no variable named \"" + name + "\".", range);
+        diagnostics.add(NameSuggester.hint(name, declaredNames)
+                .map(diagnostic::withHint)
+                .orElse(diagnostic));
+    }
+}

@@ -1,0 +1,104 @@
+package io.skep.provision.engine.step;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.facts.HostFacts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The engine versions that an installer offers for a host.
+ *
+ * @param constraint the version constraint, or empty if any version is acceptable
+ * @param prepareResult the result of {@link EngineInstaller#prepare}
+ * @param listing the output of {@link EngineInstaller#listVersions}, run afterwards
+ */
+public record AvailableVersions(
+        EngineInstaller installer, Optional<String> constraint, CommandResult prepareResult, String listing) {
+
+    /**
+     * Prepares the host and lists the available versions.
+     *
+     * @param forceUpdate whether to force an update of the package index, see {@link EngineInstaller#prepare}
+     */
+    public static AvailableVersions query(
+            EngineHost host,
+            EngineInstaller installer,
+            HostFacts facts,
+            Optional<String> constraint,
+            boolean forceUpdate)
+            throws RemoteException, InterruptedException {
+        CommandResult prepareResult = InstallEngine.runDetached(
+                host, forceUpdate ? "lists-anew" : "lists", installer.prepare(facts, forceUpdate));
+        return new AvailableVersions(
+                installer,
+                constraint,
+                prepareResult,
+                host.connection().look(installer.listVersions()).stdout());
+    }
+
+    /** Returns whether the preparation succeeded and a suitable version is available. */
+    public boolean isInstallable() {
+        return prepareResult.isSuccess()
+                && !versions().isEmpty()
+                && (constraint.isEmpty() || matchingVersion().isPresent());
+    }
+
+    /** Returns the version that would be installed, or empty if none is available. */
+    Optional<String> versionToInstall() {
+        return matchingVersion().or(() -> versions().stream().findFirst());
+    }
+
+    Command installCommand() {
+        return installer.install(matchingVersion(), listing);
+    }
+
+    /**
+     * Downloads the packages if the installer supports that, and returns the error if the download fails. Other errors
+     * are left to the installation, which releases package holds first.
+     */
+    Optional<String> tryDownload(EngineHost host, String id) throws RemoteException, InterruptedException {
+        Optional<Command> download = installer.download(matchingVersion(), listing);
+        if (download.isEmpty()) {
+            return Optional.empty();
+        }
+        CommandResult output = InstallEngine.runDetached(host, id, download.get());
+        boolean failed = !output.isSuccess()
+                && Stream.of("Failed to fetch", "enough free space", "No space left")
+                        .anyMatch(output.stdout()::contains);
+        return failed ? Optional.of(InstallEngine.summarizeErrors(output.stdout())) : Optional.empty();
+    }
+
+    /** Fails if no suitable version can be installed. The error lists the available versions. */
+    public void checkAvailable(String host) {
+        if (!prepareResult.isSuccess() && !installer.isRetryable()) {
+            throw new UserError(host + ": Docker Engine could not be installed: "
+                    + InstallEngine.summarizeErrors(prepareResult.stdout()));
+        }
+        String indexError = prepareResult.isSuccess()
+                ? ""
+                : ". Updating the package index failed: " + InstallEngine.summarizeErrors(prepareResult.stdout());
+        if (versions().isEmpty()) {
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + indexError);
+        }
+        if (constraint.isPresent() && matchingVersion().isEmpty()) {
+            throw new UserError(host + ": Docker Engine " + constraint.get() + " is not available from "
+                    + installer.source() + ". Available versions: " + String.join(", ", versions()) + indexError);
+        }
+    }
+
+    private List<String> versions() {
+        return installer.parseVersions(listing);
+    }
+
+    private Optional<String> matchingVersion() {
+        return constraint.flatMap(required -> versions().stream()
+                .filter(version -> installer.matches(required, version))
+                .findFirst());
+    }
+}

@@ -1,0 +1,177 @@
+package io.skep.swarm.compose;
+
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
+import io.skep.swarm.compose.yaml.YamlNode.Items;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
+import io.skep.swarm.compose.yaml.YamlNumber;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Normalizes an interpolated Compose model: booleans and numbers get one spelling, and empty settings are removed. */
+public final class ComposeNormalizer {
+
+    static final Set<String> BOOLEAN_KEYS = Set.of(
+            "attachable",
+            "create_host_path",
+            "disable",
+            "enable_ipv4",
+            "enable_ipv6",
+            "external",
+            "init",
+            "internal",
+            "nocopy",
+            "oom_kill_disable",
+            "privileged",
+            "read_only",
+            "required",
+            "stdin_open",
+            "tty");
+
+    /** The keys whose values are mappings of free-form strings. */
+    static final Set<String> DICTIONARY_KEYS = Set.of("driver_opts", "environment", "labels", "options", "sysctls");
+
+    /** The keys whose values are mappings from user-chosen names to settings. */
+    private static final Set<String> NAMED_DEFINITION_KEYS = Set.of("networks", "ulimits");
+
+    /** The keys that are not normalized, because a swarm does not use their values or because they hold addresses. */
+    private static final Set<String> UNCHANGED_KEYS = Set.of(
+            "annotations",
+            "aux_addresses",
+            "build",
+            "depends_on",
+            "develop",
+            "extra_hosts",
+            "models",
+            "post_start",
+            "pre_stop",
+            "provider",
+            "storage_opt");
+
+    /**
+     * The settings for which an empty string selects the default. Interpolating an unset variable produces an empty
+     * string.
+     */
+    private static final Set<String> DEFAULT_IF_EMPTY = Set.of(
+            "condition",
+            "cpus",
+            "driver",
+            "endpoint_mode",
+            "failure_action",
+            "gid",
+            "isolation",
+            "mode",
+            "name",
+            "propagation",
+            "protocol",
+            "subnet",
+            "target",
+            "template_driver",
+            "uid");
+
+    private final Diagnostics diagnostics;
+    private final DeployDifferences differences;
+
+    public ComposeNormalizer(Diagnostics diagnostics, DeployDifferences differences) {
+        this.diagnostics = diagnostics;
+        this.differences = differences;
+    }
+
+    public Mapping normalize(Mapping model) {
+        return mapValues(model, (key, section) -> key.startsWith("x-") ? section : normalizeNamed(section));
+    }
+
+    private YamlNode normalizeNamed(YamlNode value) {
+        return value instanceof Mapping definitions
+                ? mapValues(definitions, (_, definition) -> normalizeSetting("", definition))
+                : value;
+    }
+
+    private YamlNode normalizeSetting(String key, YamlNode value) {
+        if (key.startsWith("x-") || UNCHANGED_KEYS.contains(key)) {
+            return value;
+        }
+        if (DICTIONARY_KEYS.contains(key)) {
+            if (value instanceof Mapping dictionary) {
+                dictionary.entries().values().forEach(entry -> warnIfRewritten(entry.value()));
+            }
+            return value;
+        }
+        return switch (value) {
+            case Mapping mapping when NAMED_DEFINITION_KEYS.contains(key) -> normalizeNamed(mapping);
+            case Mapping mapping -> mapValues(withoutEmpty(mapping), this::normalizeSetting);
+            case Items list ->
+                new Items(
+                        list.items().stream()
+                                .map(item -> normalizeSetting(key, item))
+                                .toList(),
+                        list.range());
+            case Scalar scalar
+            when BOOLEAN_KEYS.contains(key) && scalar.kind() == ScalarKind.TEXT -> toBoolean(key, scalar);
+            // A file mode keeps its original text, which is needed later to warn about a mode that is written in
+            // decimal.
+            case Scalar scalar ->
+                scalar.kind() == ScalarKind.NUMBER && !key.equals("mode") ? toDecimal(scalar) : scalar;
+        };
+    }
+
+    private static Mapping mapValues(Mapping mapping, BiFunction<String, YamlNode, YamlNode> change) {
+        SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+        mapping.entries()
+                .forEach((key, entry) ->
+                        entries.put(key, new Entry(entry.keyRange(), change.apply(key, entry.value()))));
+        return new Mapping(entries, mapping.range());
+    }
+
+    private static Mapping withoutEmpty(Mapping mapping) {
+        SequencedMap<String, Entry> entries = new LinkedHashMap<>(mapping.entries());
+        entries.keySet()
+                .removeIf(key -> DEFAULT_IF_EMPTY.contains(key)
+                        && mapping.text(key).filter(String::isEmpty).isPresent());
+        return new Mapping(entries, mapping.range());
+    }
+
+    private static Scalar toDecimal(Scalar scalar) {
+        return YamlNumber.parse(scalar.text())
+                .filter(YamlNumber::integer)
+                .map(number -> new Scalar(number.asDockerText(), ScalarKind.NUMBER, scalar.range()))
+                .orElse(scalar);
+    }
+
+    private void warnIfRewritten(YamlNode value) {
+        if (!(value instanceof Scalar scalar)) {
+            return;
+        }
+        String advice = ". Put the value in quotes for the same result in both.";
+        if (scalar.kind() == ScalarKind.TIMESTAMP) {
+            differences.warn(
+                    "skep keeps this value as typed, while docker stack deploy rewrites it as a timestamp" + advice,
+                    scalar.range());
+        } else if (scalar.kind() == ScalarKind.NUMBER) {
+            YamlNumber.parse(scalar.text())
+                    .map(YamlNumber::asDockerText)
+                    .filter(text -> !text.equals(scalar.text()))
+                    .ifPresent(text -> differences.warn(
+                            "skep keeps this value as typed, while docker stack deploy reads it as the number " + text
+                                    + advice,
+                            scalar.range()));
+        }
+    }
+
+    private Scalar toBoolean(String key, Scalar scalar) {
+        return switch (scalar.text().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "y", "on" -> new Scalar("true", ScalarKind.BOOLEAN, scalar.range());
+            case "false", "no", "n", "off" -> new Scalar("false", ScalarKind.BOOLEAN, scalar.range());
+            default -> {
+                diagnostics.error("Invalid Compose file", "\"" + key + "\" must be true or false.", scalar.range());
+                yield scalar;
+            }
+        };
+    }
+}

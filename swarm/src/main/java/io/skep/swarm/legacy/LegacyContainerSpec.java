@@ -1,0 +1,119 @@
+package io.skep.swarm.legacy;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.EngineJson;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The desired configuration of a legacy Swarm container. Has no side effects.
+ *
+ * @param image the container's image
+ * @param arguments the container's command line
+ */
+record LegacyContainerSpec(String image, LegacyArguments arguments) {
+
+    static final String RESTART_ALWAYS = "always";
+
+    /** The bind mount of the host's certificate directory, at the path that docker-machine uses on systemd hosts. */
+    static final String CERTIFICATES_BIND = "/etc/docker:/etc/docker";
+
+    /**
+     * Creates the configuration for a role from a spec.
+     *
+     * @param spec a spec whose values are all known
+     * @param address the address at which other hosts reach this host
+     */
+    static LegacyContainerSpec of(LegacyRole role, Entries spec, String address) {
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        boolean manager = role == LegacyRole.MANAGER;
+        String listen = manager ? text(spec, LegacySchema.LISTEN) : "";
+        String port = manager
+                ? listen.substring(listen.lastIndexOf(':') + 1)
+                : Long.toString(Values.longOf(spec, LegacySchema.ENGINE_PORT).orElse(2376L));
+        return new LegacyContainerSpec(
+                text(spec, LegacySchema.IMAGE),
+                new LegacyArguments(
+                        role,
+                        Values.boolOf(spec, LegacySchema.EXPERIMENTAL).orElse(false),
+                        manager && Values.boolOf(spec, LegacySchema.TLS).orElse(true),
+                        listen,
+                        manager ? text(spec, LegacySchema.STRATEGY) : "",
+                        host + ":" + port,
+                        Values.textsOf(spec, manager ? LegacySchema.OPTIONS : LegacySchema.JOIN_OPTIONS),
+                        text(spec, LegacySchema.DISCOVERY),
+                        List.of()));
+    }
+
+    private static String text(Entries spec, String name) {
+        return Values.textOf(spec, name).orElse("");
+    }
+
+    /** Returns the body of the request that creates the container. */
+    ObjectNode createRequest(Ownership ownership, Address address) {
+        ObjectNode request = EngineJson.object().put("Image", image);
+        arguments.toArgs().forEach(request.putArray("Cmd")::add);
+        OwnerLabels.write(request.putObject("Labels"), ownership, address, Entries.NONE);
+        ObjectNode hostConfig = EngineJson.object();
+        hostConfig.putObject("RestartPolicy").put("Name", RESTART_ALWAYS).put("MaximumRetryCount", 0);
+        if (arguments.role() == LegacyRole.MANAGER) {
+            String port = arguments.listenPort() + "/tcp";
+            ObjectNode exposed = request.putObject("ExposedPorts");
+            exposed.putObject("2375/tcp");
+            exposed.putObject(port);
+            hostConfig.putArray("Binds").add(CERTIFICATES_BIND + ":ro");
+            hostConfig
+                    .putObject("PortBindings")
+                    .putArray(port)
+                    .addObject()
+                    .put("HostIp", "0.0.0.0")
+                    .put("HostPort", Integer.toString(arguments.listenPort()));
+        }
+        request.set("HostConfig", hostConfig);
+        return request;
+    }
+
+    /**
+     * Returns one sentence for each way in which an existing container differs. An empty list means that it can be
+     * kept.
+     */
+    List<String> differencesFrom(LegacyContainer existing) {
+        List<String> differences = new ArrayList<>();
+        if (!existing.image().equals(image)) {
+            differences.add(existing.name() + " uses the image " + existing.image());
+        }
+        if (!existing.arguments().equals(arguments)) {
+            differences.add(existing.name() + " has the arguments "
+                    + String.join(" ", existing.arguments().toArgs()));
+        }
+        differences.addAll(findDeviations(existing));
+        return differences;
+    }
+
+    /**
+     * Returns the ways in which a container deviates from the ones that skep creates, limited to those that no topology
+     * attribute can describe. The sentences become the value of the {@code unlike} attribute and are part of a saved
+     * plan's fingerprint, so their wording must not change.
+     */
+    static List<String> findDeviations(LegacyContainer existing) {
+        List<String> deviations = new ArrayList<>();
+        if (!existing.restartPolicy().equals(RESTART_ALWAYS)) {
+            deviations.add(existing.name() + " does not always start again");
+        }
+        existing.arguments().unsupportedFlags().forEach(flag -> deviations.add(existing.name() + " is told " + flag));
+        if (existing.role() == LegacyRole.MANAGER) {
+            if (existing.arguments().tls() && !existing.certificatesMounted()) {
+                deviations.add(existing.name() + " has no certificates mounted");
+            }
+            if (!existing.publishedPorts().contains(existing.arguments().listenPort())) {
+                deviations.add(existing.name() + " has its port not published");
+            }
+        }
+        return deviations;
+    }
+}

@@ -1,0 +1,98 @@
+package io.skep.swarm.stack.convert;
+
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Secret;
+import io.skep.plans.text.value.Value.Source;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.secret.ContentKind;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * Converts a secret or config of a Compose file to a {@code secret} or {@code config} block. A secret's content is read
+ * only to detect changes. Plans and states store the source of the content instead of the content.
+ *
+ * @param path the definition's path in the file, for messages
+ */
+record ContentConverter(StackModel stack, ContentKind kind, String path, SourceRange location) {
+
+    /** Fills in the block. Reports an error and returns false if the content is not available. */
+    boolean fill(Mapping content, BlockDraft draft) {
+        draft.put("labels", stack.names().labels(content.get("labels")), "labels", location);
+        ComposeService.copyScalar(content, "template_driver", "template_driver", draft, "template");
+        if (kind == ContentKind.SECRET && content.text("driver").isPresent()) {
+            draft.block("driver", "driver", location).ifPresent(driver -> {
+                ComposeService.copyScalar(content, "driver", "driver", driver, "name");
+                content.get("driver_opts")
+                        .ifPresent(options ->
+                                driver.put("options", ComposeService.toMapValue(options), "driver_opts", location));
+            });
+            return true;
+        }
+        if (content.text("file").isPresent()) {
+            return fillFromFile(content.text("file").get(), content.keyRange("file"), draft);
+        }
+        if (content.text("environment").isPresent()) {
+            return fillFromEnvironment(content.text("environment").get(), content.keyRange("environment"), draft);
+        }
+        if (content.text("content").isPresent()) {
+            draft.put("value", Values.text(content.text("content").get()), "content", content.keyRange("content"));
+            return true;
+        }
+        reportError("must set one of file, environment and content, or be external.", location);
+        return false;
+    }
+
+    private boolean fillFromFile(String file, SourceRange keyLocation, BlockDraft draft) {
+        Optional<byte[]> bytes = stack.reader().readBytes(file, keyLocation);
+        if (bytes.isEmpty()) {
+            return false;
+        }
+        Optional<String> decoded = kind == ContentKind.CONFIG ? decodeUtf8(bytes.get()) : Optional.empty();
+        if (decoded.isPresent()) {
+            draft.put("value", Values.text(decoded.get()), "file", keyLocation);
+            return true;
+        }
+        Value base64 = Values.text(Base64.getEncoder().encodeToString(bytes.get()));
+        Source source = new Source("sensitive(filebase64(" + ValuePrinter.quote(file) + "))", Entries.NONE);
+        draft.put("base64", kind == ContentKind.SECRET ? new Secret(base64, source) : base64, "file", keyLocation);
+        return true;
+    }
+
+    /** Decodes the bytes if they are valid UTF-8, so that a plan can show the content line by line. */
+    private static Optional<String> decodeUtf8(byte[] bytes) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString());
+        } catch (CharacterCodingException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean fillFromEnvironment(String variable, SourceRange keyLocation, BlockDraft draft) {
+        boolean secret = kind == ContentKind.SECRET;
+        Optional<Value> value = secret
+                ? stack.variables().asSecret(variable)
+                : stack.variables().value(variable);
+        value.ifPresent(found -> draft.put("value", found, "environment", keyLocation));
+        if (value.isEmpty()) {
+            reportError("takes its content from the variable " + variable + ", which is not set.", keyLocation);
+        }
+        return value.isPresent();
+    }
+
+    private void reportError(String detail, SourceRange errorLocation) {
+        stack.unsupportedKeys()
+                .diagnostics()
+                .error("Invalid " + kind.keyword(), "\"" + path + "\" " + detail, errorLocation);
+    }
+}

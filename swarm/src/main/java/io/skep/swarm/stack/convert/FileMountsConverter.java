@@ -1,0 +1,103 @@
+package io.skep.swarm.stack.convert;
+
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
+import io.skep.swarm.compose.yaml.YamlNumber;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts the {@code secrets} and {@code configs} of a service, in short or long syntax, to files mounted in its
+ * tasks.
+ */
+final class FileMountsConverter {
+
+    private FileMountsConverter() {}
+
+    static void convert(ComposeService service) {
+        convert(service, "secrets", "secret", "");
+        convert(service, "configs", "config", "/");
+    }
+
+    private static void convert(ComposeService service, String section, String kind, String defaultDirectory) {
+        for (YamlNode item :
+                service.definition().get(section).map(YamlNode::items).orElse(List.of())) {
+            Mapping file = item instanceof Mapping mapping
+                    ? mapping
+                    : new Mapping(Map.of("source", new YamlNode.Entry(item.range(), item)), item.range());
+            SourceRange location = item.range();
+            String source = file.text("source").orElse("");
+            Optional<Value> reference = resolveReference(service, kind, source, location);
+            if (reference.isEmpty()) {
+                continue;
+            }
+            Optional<BlockDraft> block = service.draft().block(kind, section, location);
+            if (block.isPresent()) {
+                block.get()
+                        .put("source", reference.get(), "source", location)
+                        .put(
+                                "target",
+                                Values.text(file.text("target").orElse(defaultDirectory + source)),
+                                "target",
+                                location);
+                ComposeService.copyScalars(file, block.get(), "uid", "gid");
+                file.get("mode")
+                        .ifPresent(mode ->
+                                block.get().put("mode", convertMode(service, section, mode), "mode", mode.range()));
+            }
+        }
+    }
+
+    /** Returns a file mode in octal digits. Warns about a decimal number that looks like an octal mode. */
+    static Value convertMode(ComposeService service, String section, YamlNode mode) {
+        if (mode instanceof Scalar scalar
+                && scalar.kind() == ScalarKind.NUMBER
+                && scalar.text().matches("[1-7][0-7]{2,3}")) {
+            service.warn(
+                    "File mode is decimal",
+                    section + ".mode",
+                    "%s is a decimal number, which is mode 0%o. For an octal mode, write 0%s."
+                            .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
+                    mode.range());
+        }
+        return toOctal(mode);
+    }
+
+    /**
+     * Returns the value by which a service refers to the secret or config with this key. Reports an error and returns
+     * empty if the Compose file does not define the key.
+     */
+    static Optional<Value> resolveReference(ComposeService service, String kind, String key, SourceRange location) {
+        String section = kind + "s";
+        Optional<Mapping> declared = service.stack().findDefinition(section, key);
+        if (declared.isEmpty()) {
+            service.reportError(section, "\"" + key + "\" is not defined in the top-level " + section + ".", location);
+        }
+        return declared.map(content -> service.stack().address(kind, key, content))
+                .map(address -> Values.text(StackNames.reference(address)));
+    }
+
+    /**
+     * Formats a file mode as four octal digits. A YAML number is octal only if it starts with a zero; a string is
+     * always octal.
+     */
+    static Value toOctal(YamlNode mode) {
+        String text = YamlNode.text(mode).orElse("");
+        String digits = YamlNumber.parse(text)
+                .filter(number ->
+                        number.integer() && mode instanceof Scalar scalar && scalar.kind() == ScalarKind.NUMBER)
+                .map(number -> number.value().toBigInteger().toString(8))
+                .orElseGet(() -> text.replaceFirst("^0o", ""));
+        return Values.text(
+                digits.length() < 4 && digits.matches("[0-7]+")
+                        ? "%4s".formatted(digits).replace(' ', '0')
+                        : digits);
+    }
+}
