@@ -12,7 +12,7 @@ public interface ReadOnlyConnection {
      * Runs a command created with {@link Command#readOnly} and returns its result. Any other command causes an {@link
      * IllegalArgumentException}.
      */
-    CommandResult look(Command command) throws RemoteException, InterruptedException;
+    CommandResult query(Command command) throws RemoteException, InterruptedException;
 
     /** Reads a remote file as root. Returns empty if the file does not exist. */
     Optional<byte[]> download(String path) throws RemoteException, InterruptedException;

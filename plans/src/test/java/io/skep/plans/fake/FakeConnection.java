@@ -44,7 +44,7 @@ final class FakeConnection implements Connection {
     }
 
     @Override
-    public CommandResult look(Command command) throws RemoteException, InterruptedException {
+    public CommandResult query(Command command) throws RemoteException, InterruptedException {
         if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }

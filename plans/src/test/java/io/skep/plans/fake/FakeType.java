@@ -64,7 +64,7 @@ public record FakeType(String kind) implements ResourceType {
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         try {
             FakeConnection fleet = (FakeConnection) context.connectReadOnly(FakeFleet.HOST);
-            CommandResult result = fleet.look(Command.readOnly("show", objectName(target.address(), target.spec())));
+            CommandResult result = fleet.query(Command.readOnly("show", objectName(target.address(), target.spec())));
             if (!result.isSuccess()) {
                 return new Observed.Absent();
             }

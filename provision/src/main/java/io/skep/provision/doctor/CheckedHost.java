@@ -107,7 +107,7 @@ record CheckedHost(
                     EngineSources.unsupportedReason(facts, engine),
                     "Install Docker Engine on the host manually, and skep will configure it"));
         }
-        CommandResult unresolved = host.look(installer.get().checkDns());
+        CommandResult unresolved = host.query(installer.get().checkDns());
         return unresolved.isSuccess() && !unresolved.stdout().isBlank()
                 ? List.of(new Finding(
                         true,

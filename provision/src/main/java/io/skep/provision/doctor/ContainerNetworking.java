@@ -46,7 +46,7 @@ public final class ContainerNetworking {
     /** Returns an error if container networking is broken on the host, or empty if it works or no engine is running. */
     public static Optional<Finding> check(String name, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
-        CommandResult result = host.look(COMMAND);
+        CommandResult result = host.query(COMMAND);
         if (!result.isSuccess()) {
             throw new RemoteException(
                     name + ": container networking could not be checked: "

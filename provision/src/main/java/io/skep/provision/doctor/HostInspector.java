@@ -92,7 +92,7 @@ public final class HostInspector {
     public static HostInspection inspect(ReadOnlyConnection host, String dataRoot, Supplier<Instant> now)
             throws RemoteException, InterruptedException {
         Instant before = now.get();
-        CommandResult output = host.look(command(dataRoot));
+        CommandResult output = host.query(command(dataRoot));
         Instant after = now.get();
         return HostInspection.parse(output.stdout(), clockSkew(output.stdout(), before, after));
     }

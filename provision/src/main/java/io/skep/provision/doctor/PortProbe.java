@@ -95,7 +95,7 @@ public final class PortProbe {
         ReadOnlyConnection host = endpoint.connection();
         return Thread.ofVirtual().name("probe " + endpoint.name()).start(() -> {
             try {
-                lines.put(endpoint.name(), host.look(command).stdout().lines().collect(Collectors.toSet()));
+                lines.put(endpoint.name(), host.query(command).stdout().lines().collect(Collectors.toSet()));
             } catch (RemoteException e) {
                 // Without output, the results for this host are reported as unknown.
                 lines.put(endpoint.name(), Set.of());

@@ -230,7 +230,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
         Optional<EngineInstaller> installer =
                 EngineSources.find(HostFacts.of(host), requestedSpec().orElse(Entries.NONE));
         return installer.isPresent()
-                        && host.look(installer.get().checkUpToDate()).isSuccess()
+                        && host.query(installer.get().checkUpToDate()).isSuccess()
                 ? block
                 : block.with(EngineSource.SHA256, Values.text("another"));
     }

@@ -27,7 +27,7 @@ public final class LatestEngine {
         EngineInstaller installer = EngineSources.require(host, facts, Entries.NONE);
         CommandResult result = connection.runDetached(id, installer.prepare(facts, true), _ -> {});
         List<String> versions = installer.parseVersions(
-                connection.look(installer.listVersions()).stdout());
+                connection.query(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
             throw new UserError(host + ": Docker Engine is not available from " + installer.source()
                     + (result.isSuccess() ? "" : ". Updating the package index failed: " + lastLine(result)));

@@ -67,7 +67,7 @@ public record HostFacts(
     }
 
     private static HostFacts read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        CommandResult output = host.look(FactsReader.COMMAND);
+        CommandResult output = host.query(FactsReader.COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
                     "cannot detect the host's operating system: "

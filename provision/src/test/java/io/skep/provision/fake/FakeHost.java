@@ -79,7 +79,7 @@ public final class FakeHost implements Connection {
     }
 
     @Override
-    public CommandResult look(Command command) throws RemoteException {
+    public CommandResult query(Command command) throws RemoteException {
         if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }

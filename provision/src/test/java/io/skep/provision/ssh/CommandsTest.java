@@ -62,7 +62,7 @@ class CommandsTest {
     void every_command_runs_as_root(String user) throws Exception {
         Connection connection = connect(user);
 
-        assertThat(connection.look(Command.readOnly("id", "-un")).stdout()).isEqualTo("root\n");
+        assertThat(connection.query(Command.readOnly("id", "-un")).stdout()).isEqualTo("root\n");
         assertThat(connection
                         .run(Command.mutating("id", "-u").and(Command.mutating("echo", "$HOME; `id`'")))
                         .stdout())
@@ -78,7 +78,7 @@ class CommandsTest {
         assertThat(output).isEqualTo(new CommandResult(3, "out\n", "err\n"));
         assertThat(connection.run(Command.mutating("sh", "-c", "kill -9 $$")).exitCode())
                 .isEqualTo(137);
-        assertThatThrownBy(() -> connection.look(Command.mutating("true")))
+        assertThatThrownBy(() -> connection.query(Command.mutating("true")))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -129,14 +129,14 @@ class CommandsTest {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int index = 0; index < 50; index++) {
                 Command command = Command.readOnly("echo", Integer.toString(index));
-                outputs.add(threads.submit(() -> connection.look(command)));
+                outputs.add(threads.submit(() -> connection.query(command)));
             }
         }
         for (int index = 0; index < 50; index++) {
             assertThat(outputs.get(index).get().stdout()).isEqualTo(index + "\n");
         }
         assertThat(connection
-                        .look(Command.readOnly("sh", "-c", "pgrep -c -f '^sshd: root@'"))
+                        .query(Command.readOnly("sh", "-c", "pgrep -c -f '^sshd: root@'"))
                         .stdout()
                         .strip())
                 .isEqualTo("1");
@@ -153,11 +153,11 @@ class CommandsTest {
 
         assertThat(connection.download(path)).hasValue(content);
         assertThat(connection
-                        .look(Command.readOnly("stat", "-c", "%U %G %a", path))
+                        .query(Command.readOnly("stat", "-c", "%U %G %a", path))
                         .stdout())
                 .isEqualTo("root root 640\n");
         assertThat(connection
-                        .look(Command.readOnly("ls", "-A", "/etc/skep test/" + user))
+                        .query(Command.readOnly("ls", "-A", "/etc/skep test/" + user))
                         .stdout())
                 .isEqualTo("it's.conf\n");
         assertThat(connection.download("/etc/skep test/none")).isEmpty();
@@ -174,7 +174,7 @@ class CommandsTest {
 
         String local = LocalCommands.run("sha256sum", large.toString()).split(" ", -1)[0];
         assertThat(connect("root")
-                        .look(Command.readOnly("sha256sum", "/var/tmp/large"))
+                        .query(Command.readOnly("sha256sum", "/var/tmp/large"))
                         .stdout())
                 .startsWith(local);
         assertThat(connect("root").download("/var/tmp/large").orElseThrow()).isEqualTo(content);
@@ -183,13 +183,13 @@ class CommandsTest {
     @Test
     void retries_a_read_but_not_a_mutation_after_a_lost_connection() throws Exception {
         Connection connection = connect("root");
-        connection.look(Command.readOnly("true"));
+        connection.query(Command.readOnly("true"));
         String dropConnection =
                 "n=$(cat /var/tmp/count 2>/dev/null || echo 0); echo $((n+1)) > /var/tmp/count; [ $n -gt 0 ] && exit 0;"
                         + " kill -9 $(ps -o ppid= -p $PPID); sleep 5";
 
         host.exec("rm -f /var/tmp/count");
-        CommandResult readResult = connection.look(Command.readOnly("sh", "-c", dropConnection));
+        CommandResult readResult = connection.query(Command.readOnly("sh", "-c", dropConnection));
         String runsAfterRead = host.exec("cat /var/tmp/count");
         host.exec("rm -f /var/tmp/count");
         assertThatThrownBy(() -> connection.run(Command.mutating("sh", "-c", dropConnection)))
@@ -210,7 +210,7 @@ class CommandsTest {
                 + " chown -R guest: /home/guest");
         Connection connection = connect("guest");
 
-        assertThatThrownBy(() -> connection.look(Command.readOnly("true")))
+        assertThatThrownBy(() -> connection.query(Command.readOnly("true")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("guest on commands may not become root without a password")
                 .hasMessageContaining("/etc/sudoers.d/skep");
@@ -230,7 +230,7 @@ class CommandsTest {
                     .asString(StandardCharsets.US_ASCII)
                     .isEqualTo("hello\n");
         }
-        assertThat(connection.look(Command.readOnly("echo", "still")).stdout()).isEqualTo("still\n");
+        assertThat(connection.query(Command.readOnly("echo", "still")).stdout()).isEqualTo("still\n");
         assertThatThrownBy(() -> connection.dial("/run/none.sock"))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("socket /run/none.sock does not exist on commands");

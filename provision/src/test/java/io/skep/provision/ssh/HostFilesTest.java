@@ -90,7 +90,7 @@ class HostFilesTest {
     void shares_the_connection_with_commands() throws Exception {
         assertThat(connections
                         .connect("alpha", server.endpoint(), Duration.ZERO)
-                        .look(Command.readOnly("echo", "here"))
+                        .query(Command.readOnly("echo", "here"))
                         .stdout())
                 .isEqualTo("here\n");
         assertThat(server.logins()).isEqualTo(1);

@@ -56,7 +56,7 @@ class LoginShellTest {
                     .matches("exec( [\\w/:=.-]+| '[ -&(-~]{0,1000}')+")
                     .doesNotContain("!", "\\\\", "\\'");
         }
-        assertThat(connect().look(command)).isEqualTo(new CommandResult(0, SPECIAL_CHARACTERS, ""));
+        assertThat(connect().query(command)).isEqualTo(new CommandResult(0, SPECIAL_CHARACTERS, ""));
     }
 
     @Test
@@ -77,7 +77,7 @@ class LoginShellTest {
         for (int exit : List.of(0, 1, 142)) {
             server.withLoginShell("sh", "-c", "echo Please log in as ubuntu.; exit " + exit);
 
-            assertThatThrownBy(() -> connect().look(Command.readOnly("true")))
+            assertThatThrownBy(() -> connect().query(Command.readOnly("true")))
                     .hasMessageContaining("cannot run commands")
                     .hasMessageEndingWith("Please log in as ubuntu.")
                     .isInstanceOfSatisfying(

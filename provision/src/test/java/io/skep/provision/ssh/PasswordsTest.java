@@ -150,7 +150,7 @@ class PasswordsTest {
     private String runEcho(Endpoint endpoint) throws Exception {
         return connections
                 .connect("alpha", endpoint, Duration.ZERO)
-                .look(Command.readOnly("echo", "here"))
+                .query(Command.readOnly("echo", "here"))
                 .stdout()
                 .strip();
     }

@@ -26,7 +26,7 @@ final class PoolRoutes {
         if (Values.textsOf(spec, "default_addr_pool").isEmpty()) {
             return;
         }
-        CommandResult routes = context.connectReadOnly(host).look(SHOW_ROUTES);
+        CommandResult routes = context.connectReadOnly(host).query(SHOW_ROUTES);
         for (String line : routes.stdout().lines().toList()) {
             String destination = line.strip().split("\\s+", 2)[0];
             Optional<Cidr> route = Cidr.parseIpv4(destination);

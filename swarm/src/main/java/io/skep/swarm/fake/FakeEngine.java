@@ -252,7 +252,7 @@ public final class FakeEngine implements Connection {
     }
 
     @Override
-    public CommandResult look(Command command) throws RemoteException {
+    public CommandResult query(Command command) throws RemoteException {
         if (command.mutates()) {
             throw new IllegalArgumentException(command + " is not a read-only command");
         }

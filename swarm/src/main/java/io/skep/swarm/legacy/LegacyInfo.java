@@ -42,7 +42,7 @@ public record LegacyInfo(String error, String role, String strategy, List<Cluste
      */
     static LegacyInfo query(ReadOnlyConnection host, LegacyArguments manager)
             throws RemoteException, InterruptedException {
-        CommandResult output = host.look(command(manager));
+        CommandResult output = host.query(command(manager));
         if (output.exitCode() == COMMAND_NOT_FOUND) {
             return failed("curl is not installed on its host");
         } else if (!output.isSuccess()) {

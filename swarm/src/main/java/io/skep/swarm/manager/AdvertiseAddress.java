@@ -52,7 +52,7 @@ public final class AdvertiseAddress {
 
     private static String resolveOnHost(ReadContext context, Address host, String name)
             throws RemoteException, InterruptedException {
-        CommandResult result = context.connectReadOnly(host).look(Command.readOnly("getent", "ahostsv4", name));
+        CommandResult result = context.connectReadOnly(host).query(Command.readOnly("getent", "ahostsv4", name));
         String[] fields = result.stdout().strip().split("\\s+", 2);
         if (!result.isSuccess() || !isIpAddress(fields[0]) || fields[0].isEmpty() || fields[0].startsWith("127.")) {
             throw new RemoteException(

@@ -43,7 +43,7 @@ record HostAddresses(String host, List<InterfaceAddress> addresses) {
 
     /** Reads the addresses from the host. */
     static HostAddresses read(ReadContext context, Address host) throws RemoteException, InterruptedException {
-        CommandResult output = context.connectReadOnly(host).look(SHOW_ADDRESSES);
+        CommandResult output = context.connectReadOnly(host).query(SHOW_ADDRESSES);
         List<InterfaceAddress> addresses = new ArrayList<>();
         output.stdout().lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line);

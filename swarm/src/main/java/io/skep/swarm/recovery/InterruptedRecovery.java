@@ -45,7 +45,7 @@ public record InterruptedRecovery(Address host, List<String> staleManagers) {
     private static boolean hasRaftCopy(ReadContext context, Managers.SearchResult.Reached manager)
             throws RemoteException, InterruptedException {
         CommandResult copies =
-                context.connectReadOnly(manager.host()).look(RaftCommands.listCopies(DataRoot.of(manager.engine())));
+                context.connectReadOnly(manager.host()).query(RaftCommands.listCopies(DataRoot.of(manager.engine())));
         return copies.isSuccess() && !copies.stdout().isBlank();
     }
 }

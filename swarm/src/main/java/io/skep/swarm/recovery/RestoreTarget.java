@@ -36,7 +36,7 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
         EngineReader engine = HostEngines.reader(context, host);
         String dataRoot = DataRoot.of(engine);
         boolean unpacked = context.connectReadOnly(host)
-                .look(RaftCommands.testRestoreMarker(dataRoot, sha256))
+                .query(RaftCommands.testRestoreMarker(dataRoot, sha256))
                 .isSuccess();
         if (!unpacked && Managers.find(context) instanceof Managers.SearchResult.Reached manager) {
             throw new UserError("The swarm is still running: manager "

@@ -65,12 +65,12 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
             throws RemoteException, InterruptedException {
         ReadOnlyConnection connection = context.connectReadOnly(host);
         Optional<RaftPosition> logged = RaftPosition.parseLogLine(
-                connection.look(RaftCommands.readLastVote()).stdout());
+                connection.query(RaftCommands.readLastVote()).stdout());
         if (logged.isPresent()) {
             return logged.get();
         }
         CommandResult files =
-                connection.look(RaftCommands.listLogFiles(DataRoot.of(HostEngines.reader(context, host))));
+                connection.query(RaftCommands.listLogFiles(DataRoot.of(HostEngines.reader(context, host))));
         return files.isSuccess() ? RaftPosition.fromFileNames(files.stdout()) : RaftPosition.UNKNOWN;
     }
 }

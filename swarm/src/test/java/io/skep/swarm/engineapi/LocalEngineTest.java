@@ -90,7 +90,7 @@ class LocalEngineTest {
         }
 
         @Override
-        public CommandResult look(Command command) {
+        public CommandResult query(Command command) {
             throw new UnsupportedOperationException();
         }
 

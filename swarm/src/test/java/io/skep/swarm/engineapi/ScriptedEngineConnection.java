@@ -105,7 +105,7 @@ final class ScriptedEngineConnection implements Connection {
     }
 
     @Override
-    public CommandResult look(Command command) {
+    public CommandResult query(Command command) {
         throw new UnsupportedOperationException();
     }
 

@@ -49,7 +49,7 @@ record DockerHost(HostContainer container, String name) implements Connection {
     }
 
     @Override
-    public CommandResult look(Command command) throws RemoteException, InterruptedException {
+    public CommandResult query(Command command) throws RemoteException, InterruptedException {
         return run(command);
     }
 

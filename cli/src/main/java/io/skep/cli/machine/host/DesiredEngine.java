@@ -55,7 +55,7 @@ public record DesiredEngine(String version, String source) {
         EngineInstaller installer = dockerInstaller.get();
         connection.runDetached(operationId, installer.prepare(facts, true), _ -> {});
         List<String> versions = installer.parseVersions(
-                connection.look(installer.listVersions()).stdout());
+                connection.query(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
             throw new UserError(host + ": no Docker Engine package is available from " + installer.source());
         }
@@ -65,6 +65,6 @@ public record DesiredEngine(String version, String source) {
     private static boolean isInstalledBy(Optional<EngineInstaller> installer, Connection connection)
             throws RemoteException, InterruptedException {
         return installer.isPresent()
-                && connection.look(installer.get().checkOrigin()).isSuccess();
+                && connection.query(installer.get().checkOrigin()).isSuccess();
     }
 }

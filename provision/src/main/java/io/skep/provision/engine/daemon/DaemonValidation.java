@@ -55,7 +55,7 @@ public final class DaemonValidation {
             candidate.remove(List.of("tls", "tlsverify", "tlscacert", "tlscert", "tlskey"));
         }
         String input = candidate + "\n" + candidate.deepCopy().put("log-level", INVALID_LOG_LEVEL) + "\n";
-        CommandResult output = host.look(COMMAND.withInput(input.getBytes(StandardCharsets.UTF_8)));
+        CommandResult output = host.query(COMMAND.withInput(input.getBytes(StandardCharsets.UTF_8)));
         if (output.isSuccess() || output.stdout().contains(INVALID_LOG_LEVEL)) {
             return Optional.empty();
         }

@@ -65,7 +65,7 @@ public final class DockerGroup {
             throws RemoteException, InterruptedException {
         List<String> unknown = new ArrayList<>();
         for (String user : users) {
-            if (!host.connection().look(lookupCommand(user)).isSuccess()) {
+            if (!host.connection().query(lookupCommand(user)).isSuccess()) {
                 unknown.add(user);
             }
         }
@@ -111,7 +111,7 @@ public final class DockerGroup {
     }
 
     private static List<String> readMembers(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        String line = host.look(READ_MEMBERS).stdout().strip();
+        String line = host.query(READ_MEMBERS).stdout().strip();
         return List.of(line.substring(line.lastIndexOf(':') + 1).split(",", -1));
     }
 }

@@ -147,7 +147,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         return String.join(
                 "; ",
                 EngineService.failureReasons(
-                        connection.look(service().journal()).stdout()));
+                        connection.query(service().journal()).stdout()));
     }
 
     /**

@@ -45,7 +45,7 @@ public final class EngineStatusReader {
     private EngineStatusReader() {}
 
     public static EngineStatus read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        CommandResult output = host.look(COMMAND);
+        CommandResult output = host.query(COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
                     "cannot read the status of Docker Engine: "

@@ -38,7 +38,7 @@ public record HostNetwork(List<String> addresses, boolean listening, boolean soc
     }
 
     static HostNetwork read(ReadOnlyConnection host, int port) throws RemoteException, InterruptedException {
-        CommandResult output = host.look(readCommand(port));
+        CommandResult output = host.query(readCommand(port));
         if (!output.isSuccess()) {
             throw new RemoteException(
                     "cannot read the host's addresses: " + output.stderr().strip(), false);

@@ -71,7 +71,7 @@ public record HostSetup(Map<String, List<String>> lines) {
     private record ConfigLine(String text, String file) {}
 
     public static HostSetup read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return parse(EngineFiles.requireSuccess(host.look(COMMAND)).stdout());
+        return parse(EngineFiles.requireSuccess(host.query(COMMAND)).stdout());
     }
 
     static HostSetup parse(String output) {

@@ -27,7 +27,7 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     /** Lists the engine's images. Fails if the engine does not respond. */
     public static PresentImages read(ReadOnlyConnection host, EngineStatus status)
             throws RemoteException, InterruptedException {
-        CommandResult output = host.look(COMMAND);
+        CommandResult output = host.query(COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
                     "cannot list the engine's images: " + output.stderr().strip(), true);

@@ -26,7 +26,7 @@ public record UploadedFile(String file, String sha256, String remotePath, Comman
      * sent.
      */
     public void upload(EngineHost host) throws RemoteException, InterruptedException {
-        if (host.connection().look(skipCheck).isSuccess() || isUploaded(host, remotePath, sha256)) {
+        if (host.connection().query(skipCheck).isSuccess() || isUploaded(host, remotePath, sha256)) {
             return;
         }
         try (LocalFile local = LocalFile.open(host.context().directory(), file)) {
@@ -52,6 +52,6 @@ public record UploadedFile(String file, String sha256, String remotePath, Comman
     public static boolean isUploaded(EngineHost host, String remotePath, String sha256)
             throws RemoteException, InterruptedException {
         Command checksumCommand = Command.readOnly("sha256sum", remotePath).withTimeout(CHECKSUM_TIMEOUT);
-        return host.connection().look(checksumCommand).stdout().startsWith(sha256);
+        return host.connection().query(checksumCommand).stdout().startsWith(sha256);
     }
 }

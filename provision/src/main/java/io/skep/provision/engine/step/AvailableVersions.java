@@ -39,7 +39,7 @@ public record AvailableVersions(
                 installer,
                 constraint,
                 prepareResult,
-                host.connection().look(installer.listVersions()).stdout());
+                host.connection().query(installer.listVersions()).stdout());
     }
 
     /** Returns whether the preparation succeeded and a suitable version is available. */

@@ -87,7 +87,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         Optional<String> dataRoot = Values.textOf(desired, "data_root");
         String owner = dataRoot.isEmpty()
                 ? ""
-                : host.connection().look(ownerCommand(dataRoot.get())).stdout().strip();
+                : host.connection().query(ownerCommand(dataRoot.get())).stdout().strip();
         if (!owner.isEmpty() && !owner.equals(user.orElse(ROOT))) {
             obstacles.add("its data_root " + dataRoot.orElse("") + " belongs to " + owner);
         }
@@ -96,7 +96,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     private static List<String> readLines(EngineHost host, Command command)
             throws RemoteException, InterruptedException {
-        return EngineFiles.requireSuccess(host.connection().look(command))
+        return EngineFiles.requireSuccess(host.connection().query(command))
                 .stdout()
                 .lines()
                 .toList();

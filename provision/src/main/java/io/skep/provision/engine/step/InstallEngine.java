@@ -188,7 +188,7 @@ public record InstallEngine(
         Optional<EngineInstaller> installer =
                 EngineSource.of(desired).isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
         return installer.isPresent()
-                && !host.connection().look(installer.get().checkUpToDate()).isSuccess();
+                && !host.connection().query(installer.get().checkUpToDate()).isSuccess();
     }
 
     /**
@@ -198,7 +198,7 @@ public record InstallEngine(
     private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, Entries desired)
             throws RemoteException, InterruptedException {
         if (!before.installed()
-                || host.connection().look(installer.checkOrigin()).isSuccess()) {
+                || host.connection().query(installer.checkOrigin()).isSuccess()) {
             return;
         }
         Optional<EngineSource> origin = EngineSources.detectOrigin(host.connection(), host.facts(), desired);

@@ -58,7 +58,7 @@ public record PatchSystem(
         upgrade(host);
         String rebootPolicy = Values.textOf(desired, EngineSpec.REBOOT).orElse("needed");
         boolean rebootRequired = rebootPolicy.equals("always")
-                || host.connection().look(SystemPatches.REBOOT_REQUIRED).isSuccess();
+                || host.connection().query(SystemPatches.REBOOT_REQUIRED).isSuccess();
         if (rebootRequired && rebootPolicy.equals("never")) {
             context.progress("warning: " + host.name() + " keeps running the old software until it is rebooted");
         } else if (rebootRequired) {

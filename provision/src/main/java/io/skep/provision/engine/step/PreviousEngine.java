@@ -92,7 +92,7 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
         List<EngineInstaller> installers = EngineSources.candidates(host.facts(), previousSpec);
         for (EngineInstaller installer : installers) {
             String availableVersions =
-                    host.connection().look(installer.listVersions()).stdout();
+                    host.connection().query(installer.listVersions()).stdout();
             Optional<String> exactVersion = installer.rollbackVersions(availableVersions).stream()
                     .filter(offered -> installer.matches(version, offered))
                     .findFirst();

@@ -39,7 +39,7 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
                 || uninstallCommand.isEmpty()
                 || (host.readStatus().installed()
                         && !host.connection()
-                                .look(installer.get().checkOrigin())
+                                .query(installer.get().checkOrigin())
                                 .isSuccess())) {
             context.progress(
                     "warning: the engine on " + host.name()

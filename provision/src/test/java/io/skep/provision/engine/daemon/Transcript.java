@@ -73,8 +73,8 @@ public final class Transcript implements Connection {
     }
 
     @Override
-    public CommandResult look(Command command) throws RemoteException, InterruptedException {
-        return exchange(command.line(), real -> real.look(command));
+    public CommandResult query(Command command) throws RemoteException, InterruptedException {
+        return exchange(command.line(), real -> real.query(command));
     }
 
     @Override

@@ -238,7 +238,7 @@ class OtherSystemsTest {
     }
 
     private static String shellOutput(Connection host, String line) throws Exception {
-        return host.look(Command.readOnly("sh", "-c", line)).stdout().strip();
+        return host.query(Command.readOnly("sh", "-c", line)).stdout().strip();
     }
 
     private static void run(FakeHostContext context, List<Step> steps) throws Exception {

@@ -180,7 +180,7 @@ class CertificatesTest {
     private String runEcho(Endpoint endpoint) throws Exception {
         return connections
                 .connect("alpha", endpoint, Duration.ZERO)
-                .look(Command.readOnly("echo", "here"))
+                .query(Command.readOnly("echo", "here"))
                 .stdout()
                 .strip();
     }

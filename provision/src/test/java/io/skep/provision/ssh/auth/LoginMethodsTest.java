@@ -338,7 +338,7 @@ class LoginMethodsTest {
 
     private String effectiveUser(Endpoint endpoint) throws Exception {
         Connection connection = connections.connect("login", endpoint, BOOT_TIMEOUT);
-        return connection.look(Command.readOnly("id", "-un")).stdout().strip();
+        return connection.query(Command.readOnly("id", "-un")).stdout().strip();
     }
 
     private RemoteException connectFailure(Endpoint endpoint) {

@@ -155,6 +155,6 @@ class JumpTunnelTest {
     }
 
     private static String runEcho(Connection connection) throws Exception {
-        return connection.look(Command.readOnly("echo", "here")).stdout().strip();
+        return connection.query(Command.readOnly("echo", "here")).stdout().strip();
     }
 }

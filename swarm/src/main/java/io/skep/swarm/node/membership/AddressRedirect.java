@@ -21,7 +21,7 @@ final class AddressRedirect {
 
     /** Adds the rule unless it already exists. */
     static void add(Connection host, StaleAddress stale) throws RemoteException, InterruptedException {
-        if (!host.look(ruleCommand("-C", stale, false)).isSuccess()) {
+        if (!host.query(ruleCommand("-C", stale, false)).isSuccess()) {
             requireAdded(host.run(ruleCommand("-I", stale, true)).isSuccess(), stale);
         }
     }
@@ -31,7 +31,7 @@ final class AddressRedirect {
         for (String executable : List.of("iptables", "ip6tables")) {
             // If the kernel or the system has no such table, there is no rule to remove.
             for (Command delete : deleteCommands(
-                    executable, host.look(listCommand(executable)).stdout())) {
+                    executable, host.query(listCommand(executable)).stdout())) {
                 if (!host.run(delete).isSuccess()) {
                     throw new RemoteException("could not remove an iptables rule: " + delete.line(), true);
                 }

@@ -59,7 +59,7 @@ public final class OverlayProbe {
             Optional<String> address = addressOf(context, peer);
             if (address.isPresent()) {
                 if (context.connectReadOnly(node.as("host"))
-                        .look(connectCommand(address.get()))
+                        .query(connectCommand(address.get()))
                         .stderr()
                         .contains("refused")) {
                     return Outcome.CONNECTED;
@@ -88,7 +88,7 @@ public final class OverlayProbe {
     private static Optional<String> addressOf(ApplyContext context, Address node) throws InterruptedException {
         try {
             return INET.matcher(context.connectReadOnly(node.as("host"))
-                            .look(SHOW_ADDRESSES)
+                            .query(SHOW_ADDRESSES)
                             .stdout())
                     .results()
                     .map(match -> match.group(1))

@@ -111,7 +111,7 @@ final class ConnectivityCheck {
         Command probe = tcpProbeCommand(address.get(), published.get());
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
-            while (!context.connectReadOnly(host).look(probe).isSuccess()) {
+            while (!context.connectReadOnly(host).query(probe).isSuccess()) {
                 if (!backoff.awaitNext()) {
                     context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port)
                             + " does not respond on " + host.label()
@@ -141,7 +141,7 @@ final class ConnectivityCheck {
     }
 
     private static boolean hasIpvs(ApplyContext context, Address host) throws RemoteException, InterruptedException {
-        return context.connectReadOnly(host).look(ipvsCheckCommand()).isSuccess();
+        return context.connectReadOnly(host).query(ipvsCheckCommand()).isSuccess();
     }
 
     private static SortedSet<Address> hostsOf(ApplyContext context, RolloutSnapshot snapshot) {

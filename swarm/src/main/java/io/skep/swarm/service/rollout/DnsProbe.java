@@ -38,7 +38,7 @@ final class DnsProbe {
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
             while (true) {
-                CommandResult output = context.connectReadOnly(host).look(DnsQuery.command(pid, name));
+                CommandResult output = context.connectReadOnly(host).query(DnsQuery.command(pid, name));
                 Optional<DnsQuery.DnsReply> reply = DnsQuery.parseReply(output.stdout());
                 if (reply.isPresent() && reply.get().answerCount() > 0) {
                     return "the name " + name + " resolves in its task on " + hostName;

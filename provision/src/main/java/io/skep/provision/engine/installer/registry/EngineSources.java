@@ -101,7 +101,7 @@ public final class EngineSources {
         for (EngineSource source : sourcesByPriority(spec)) {
             Optional<EngineInstaller> installer = find(facts, spec, source);
             if (installer.isPresent()
-                    && host.look(installer.get().checkOrigin()).isSuccess()) {
+                    && host.query(installer.get().checkOrigin()).isSuccess()) {
                 return Optional.of(source);
             }
         }
