@@ -17,7 +17,12 @@ public final class Main {
     public static void main(String[] args) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        System.exit(run(List.of(args), out, err));
+        int exitCode = run(List.of(args), out, err);
+        // System.exit ends the threads of open connections, but it first initializes a logger, which takes longer than
+        // all of "skep version".
+        if (exitCode != ExitCode.SUCCESS.number() || !isVersionRequest(ArgumentNormalizer.normalize(List.of(args)))) {
+            System.exit(exitCode);
+        }
     }
 
     public static int run(List<String> args, PrintWriter out, PrintWriter err) {
