@@ -24,10 +24,11 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
     /**
      * The audit result of one host.
      *
+     * @param displayName the host as the text output calls it
      * @param audit the result, or empty if the host was unreachable
      * @param reason the reason that the host was unreachable
      */
-    public record HostResult(String host, Optional<HostAudit> audit, String reason) {
+    public record HostResult(String host, String displayName, Optional<HostAudit> audit, String reason) {
 
         boolean passes() {
             return audit.filter(result -> result.count(ControlStatus.FAIL) == 0).isPresent();
@@ -47,8 +48,9 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
         return hosts.stream()
                 .map(hostResult -> hostResult
                         .audit()
-                        .map(audit -> renderTable(audit) + hostResult.host() + ": " + formatTotals(audit) + "\n")
-                        .orElse("Error: " + hostResult.host() + " is unreachable: " + hostResult.reason() + ".\n"))
+                        .map(audit -> renderTable(audit) + hostResult.displayName() + ": " + formatTotals(audit) + "\n")
+                        .orElse("Error: " + hostResult.displayName() + " is unreachable: " + hostResult.reason()
+                                + ".\n"))
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
     }

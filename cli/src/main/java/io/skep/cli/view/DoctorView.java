@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Renders the results of {@code skep doctor} as tables or as JSON. Has no side effects.
@@ -29,6 +31,29 @@ public record DoctorView(
 
     private static final String FORMAT_VERSION = "1.0";
     private static final int KILOBYTES_PER_MEGABYTE = 1024;
+
+    /** Returns a copy that shows each host under its display name. JSON output uses the original. */
+    public DoctorView withDisplayNames(Map<String, String> displayNames) {
+        UnaryOperator<String> display = name -> displayNames.getOrDefault(name, name);
+        SortedMap<String, HostInspection> displayed = new TreeMap<>();
+        hosts.forEach((name, inspection) -> displayed.put(display.apply(name), inspection));
+        return new DoctorView(
+                displayed,
+                ports,
+                probes.stream()
+                        .map(probe -> new PortProbeResult(
+                                display.apply(probe.from()), display.apply(probe.to()), probe.port(), probe.state()))
+                        .toList(),
+                findings.stream()
+                        .map(finding -> new Finding(
+                                finding.fatal(),
+                                finding.check(),
+                                display.apply(finding.host()),
+                                finding.message(),
+                                finding.remedy()))
+                        .toList(),
+                legacyContainers);
+    }
 
     /** Returns the tables, followed by each finding and its remedy. */
     public String text() {

@@ -93,7 +93,7 @@ public final class StatusView {
             if (host.kind().equals("host")) {
                 Address engine = host.as("engine");
                 List<String> row = new ArrayList<>(List.of(
-                        displayName(host),
+                        HostNames.display(refresh.context(), host),
                         Values.textOf(refresh.context().outputs(host), "address")
                                 .orElse(""),
                         describeState(host),
@@ -262,16 +262,5 @@ public final class StatusView {
 
     private static String toDate(Instant time) {
         return time.atOffset(ZoneOffset.UTC).toLocalDate().toString();
-    }
-
-    /** Returns the host's label, followed by its {@code name} attribute if that differs. Commands accept both. */
-    private String displayName(Address host) {
-        String label = host.withoutDeposedSuffix().label();
-        return label
-                + Values.textOf(refresh.context().outputs(host), "name")
-                        .filter(name -> !name.equals(label))
-                        .map(name -> " (" + name + ")")
-                        .orElse("")
-                + (host.isDeposed() ? " (deposed)" : "");
     }
 }

@@ -141,6 +141,9 @@ class StatusTest {
         assertThat(skep.type("status").out())
                 .contains("\nm-1 ", "\ndb (database) ")
                 .doesNotContain("m[");
+        assertThat(skep.type("doctor", "-no-ports").out()).contains("\ndb (database) ");
+        assertThat(skep.type("doctor", "-no-ports", "-json").out()).contains("\"name\":\"database\"");
+        assertThat(skep.type("audit").out()).contains("db (database)");
         assertThat(skep.type("stop", "database", "-auto-approve").exit()).isZero();
         assertThat(skep.type("status").out()).contains("host.db is stopped.");
     }

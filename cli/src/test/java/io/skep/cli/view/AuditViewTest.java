@@ -17,11 +17,13 @@ class AuditViewTest {
     private static final ControlResult FAIL = new ControlResult(ControlStatus.FAIL, "autolock is off");
     private static final HostResult ALPHA = new HostResult(
             "alpha",
+            "alpha",
             Optional.of(new HostAudit(List.of(
                     new HostAudit.EvaluatedControl(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS),
                     new HostAudit.EvaluatedControl(new CisControl("7.5", "Locked", "", _ -> FAIL), FAIL)))),
             "");
-    private static final HostResult UNREACHABLE = new HostResult("beta", Optional.empty(), "connection refused");
+    private static final HostResult UNREACHABLE =
+            new HostResult("beta", "beta", Optional.empty(), "connection refused");
 
     @Test
     void renders_a_table_and_totals_for_each_host() {
@@ -49,7 +51,7 @@ class AuditViewTest {
     void passes_only_if_every_host_is_reachable_and_has_no_failures() {
         HostAudit passing = new HostAudit(
                 List.of(new HostAudit.EvaluatedControl(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
-        HostResult gamma = new HostResult("gamma", Optional.of(passing), "");
+        HostResult gamma = new HostResult("gamma", "gamma", Optional.of(passing), "");
 
         assertThat(new AuditView(List.of(gamma), false).passes()).isTrue();
         assertThat(new AuditView(List.of(gamma, UNREACHABLE), false).passes()).isFalse();

@@ -39,7 +39,12 @@ public final class DoctorCommand implements Callable<Integer> {
         session.skep()
                 .context()
                 .out()
-                .println(json ? run.view().json() : run.view().text());
+                .println(
+                        json
+                                ? run.view().json()
+                                : run.view()
+                                        .withDisplayNames(run.displayNames())
+                                        .text());
         return run.isHealthy() ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 }

@@ -5,6 +5,7 @@ import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.view.DoctorView;
+import io.skep.cli.view.HostNames;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
@@ -27,7 +28,9 @@ import io.skep.provision.engine.preflight.EnginePreflight;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.legacy.LegacyStatusReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,7 +38,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The result of one {@code skep doctor} run. Hosts that do not exist yet are skipped. */
-record DoctorRun(DoctorView view) {
+record DoctorRun(DoctorView view, Map<String, String> displayNames) {
 
     /** Inspects every existing host, then probes the ports between the hosts if requested. */
     static DoctorRun run(CommandSession session, Topology topology, LoadedTopology loaded, boolean probePorts)
@@ -48,8 +51,10 @@ record DoctorRun(DoctorView view) {
         List<ProbeEndpoint> endpoints = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
         List<LegacyStatus> legacy = new ArrayList<>();
+        Map<String, String> displayNames = new HashMap<>();
         for (Address host : hosts.hosts()) {
             String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+            displayNames.put(name, HostNames.display(context, host));
             if (hosts.observed().get(host) instanceof Observed.Absent) {
                 continue;
             }
@@ -98,7 +103,7 @@ record DoctorRun(DoctorView view) {
                         endpoints, requiredPorts, UUID.randomUUID().toString().substring(0, 8))
                 : List.of();
         probes.forEach(probe -> probe.finding().ifPresent(findings::add));
-        return new DoctorRun(new DoctorView(inspections, requiredPorts, probes, findings, legacy));
+        return new DoctorRun(new DoctorView(inspections, requiredPorts, probes, findings, legacy), displayNames);
     }
 
     boolean isHealthy() {

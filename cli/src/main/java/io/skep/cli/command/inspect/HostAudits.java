@@ -4,6 +4,7 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.view.AuditView.HostResult;
+import io.skep.cli.view.HostNames;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
@@ -60,9 +61,13 @@ final class HostAudits {
         String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
         try {
             return new HostResult(
-                    name, Optional.of(HostAudit.of(AuditProbe.collect(context.connectReadOnly(host)), engineSpec)), "");
+                    name,
+                    HostNames.display(context, host),
+                    Optional.of(HostAudit.of(AuditProbe.collect(context.connectReadOnly(host)), engineSpec)),
+                    "");
         } catch (RemoteException | UserError e) {
-            return new HostResult(name, Optional.empty(), String.valueOf(e.getMessage()));
+            return new HostResult(
+                    name, HostNames.display(context, host), Optional.empty(), String.valueOf(e.getMessage()));
         }
     }
 }
