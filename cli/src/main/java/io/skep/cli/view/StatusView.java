@@ -175,7 +175,7 @@ public final class StatusView {
 
     private String describeFaultTolerance(long tolerance) {
         if (tolerance == 0) {
-            problems.add("The swarm will lose quorum if another manager fails.");
+            problems.add("The swarm will lose quorum if one reachable manager fails.");
             return "cannot tolerate a manager failure";
         }
         if (tolerance < 0) {

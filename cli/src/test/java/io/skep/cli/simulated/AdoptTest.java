@@ -126,14 +126,14 @@ class AdoptTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createUnlabeledSwarm() throws Exception {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(FULL_TOPOLOGY);
         runSuccessfully("apply", "-auto-approve", "-var=password=hunter2");
         for (String address : runSuccessfully("state", "list").lines().toList()) {
@@ -327,7 +327,7 @@ class AdoptTest {
     }
 
     private FakeSwarm swarm() {
-        return context.swarms().iterator().next();
+        return world.swarms().iterator().next();
     }
 
     private int changeCount() {
@@ -341,7 +341,7 @@ class AdoptTest {
                 swarm().byHand(kind, id, AdoptTest::stripSkepLabels);
             }
         }
-        new EngineApi("one", context.engine("one"))
+        new EngineApi("one", world.engine("one"))
                 .updateSpec(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
                     stripSkepLabels(EngineJson.object().set("Spec", spec));
                     return spec;

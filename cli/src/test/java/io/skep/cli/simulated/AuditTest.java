@@ -19,14 +19,14 @@ class AuditTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createTwoHosts() throws IOException {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "hard" {
@@ -73,7 +73,7 @@ class AuditTest {
 
     @Test
     void an_unreachable_host_is_an_error() {
-        context.cut("plain", Duration.ofHours(1));
+        world.cut("plain", Duration.ofHours(1));
 
         Left result = skep.type("audit", "-json");
 

@@ -22,13 +22,13 @@ class AutolockTest {
 
     private final FakePace clock = new FakePace();
     private final Path directory;
-    private final SimulatedWorld context;
+    private final SimulatedWorld world;
     private SimulatedSkep skep;
 
     AutolockTest(@TempDir Path directory) {
         this.directory = directory;
-        this.context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        this.skep = new SimulatedSkep(directory, context, clock);
+        this.world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        this.skep = new SimulatedSkep(directory, world, clock);
     }
 
     @Test
@@ -44,7 +44,7 @@ class AutolockTest {
         assertThat(applyExpectingFailure())
                 .contains("SKEP_UNLOCK_KEY is not the swarm's key")
                 .doesNotContain("Drain m", "SWMKEY");
-        assertThat(context.engine("m-0").member().state()).isEqualTo("active");
+        assertThat(world.engine("m-0").member().state()).isEqualTo("active");
 
         setUnlockKey(swarm().unlockKey() + "\n");
         assertThat(applyTopology(1, "28.5", AUTOLOCK_ON)).contains("Unlock m-0").doesNotContain("SWMKEY");
@@ -115,7 +115,7 @@ class AutolockTest {
     }
 
     private void reboot(String host) throws InterruptedException {
-        context.reboot(host, Duration.ofSeconds(1));
+        world.reboot(host, Duration.ofSeconds(1));
         clock.pause(Duration.ofSeconds(30));
     }
 
@@ -124,7 +124,7 @@ class AutolockTest {
     }
 
     private FakeSwarm swarm() {
-        return context.swarms().iterator().next();
+        return world.swarms().iterator().next();
     }
 
     /** Applies the topology, asserts that the next plan is empty, and returns the output of the apply. */

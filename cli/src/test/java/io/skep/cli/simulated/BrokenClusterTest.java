@@ -22,7 +22,7 @@ class BrokenClusterTest {
     @Test
     void a_dead_engine_is_an_error_until_apply_starts_it() throws IOException {
         Fleet fleet = new Fleet(directory, "");
-        fleet.context.stopEngine("w-1");
+        fleet.world.stopEngine("w-1");
         assertThat(fleet.runExpecting(1, "doctor")).contains("Error: w-1: its engine is not running");
         assertThat(fleet.runSuccessfully("status")).contains("The engine on w-1 is not running");
         fleet.runSuccessfully("apply", "-auto-approve");
@@ -32,17 +32,17 @@ class BrokenClusterTest {
     @Test
     void a_host_that_no_longer_exists_is_an_error() throws IOException {
         Fleet fleet = new Fleet(directory, "");
-        fleet.context.vanish("w-0");
+        fleet.world.vanish("w-0");
         assertThat(fleet.runExpecting(1, "doctor")).contains("w-0: the host is in the state, but no longer exists");
     }
 
     @Test
     void flushed_firewall_rules_are_reported_until_the_engine_restarts() throws IOException {
         Fleet fleet = new Fleet(directory, "");
-        fleet.context.flushFirewall("w-0");
+        fleet.world.flushFirewall("w-0");
         assertThat(fleet.runExpecting(1, "doctor")).contains("w-0: container networking is broken", "skep restart w-0");
         assertThat(fleet.runSuccessfully("status", "-json")).contains("w-0: container networking is broken");
-        fleet.context.reboot("w-0", Duration.ZERO);
+        fleet.world.reboot("w-0", Duration.ZERO);
         fleet.runSuccessfully("doctor");
     }
 

@@ -12,14 +12,14 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DisruptionMonitor {
 
-    private final SimulatedWorld context;
+    private final SimulatedWorld world;
     private final Set<String> outOfService = new TreeSet<>();
     private Set<String> inServiceAtStart = Set.of();
     private Optional<TopologyShape> desired = Optional.empty();
     private int changesChecked;
 
-    public DisruptionMonitor(SimulatedWorld context) {
-        this.context = context;
+    public DisruptionMonitor(SimulatedWorld world) {
+        this.world = world;
     }
 
     /**
@@ -37,7 +37,7 @@ public final class DisruptionMonitor {
      * each request.
      */
     public Optional<String> check() {
-        int changes = context.swarms().stream().mapToInt(FakeSwarm::changes).sum();
+        int changes = world.swarms().stream().mapToInt(FakeSwarm::changes).sum();
         if (changes == changesChecked) {
             return Optional.empty();
         }
@@ -67,10 +67,10 @@ public final class DisruptionMonitor {
      */
     private Set<String> activeHosts(boolean requireReady) {
         Set<String> hosts = new TreeSet<>();
-        for (FakeSwarm swarm : context.swarms()) {
+        for (FakeSwarm swarm : world.swarms()) {
             for (JsonNode node : swarm.objects("nodes")) {
                 String host = node.path("Description").path("Hostname").asString("");
-                boolean up = context.has(host)
+                boolean up = world.has(host)
                         && node.path("Status").path("State").asString("").equals("ready");
                 if (node.path("Spec").path("Availability").asString("").equals("active") && (up || !requireReady)) {
                     hosts.add(host);

@@ -30,13 +30,13 @@ class DistinctHostsTest {
     void rejects_duplicate_host_names_before_creating_either_host(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace clock = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
-            Left result = new SimulatedSkep(directory, context, clock).type("apply", "-auto-approve");
+        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
+            Left result = new SimulatedSkep(directory, world, clock).type("apply", "-auto-approve");
 
             assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
             assertThat(result.err().replaceAll("\\s+", " "))
                     .contains("Duplicate host name", "host.a and host.b are both named \"web\".");
-            assertThat(context.names()).isEmpty();
+            assertThat(world.names()).isEmpty();
         }
     }
 }

@@ -19,14 +19,14 @@ class DoctorTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void writeTopologyWithTwoHosts() throws IOException {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "a" {
@@ -60,7 +60,7 @@ class DoctorTest {
     @Test
     void an_unreachable_host_is_an_error() {
         skep.type("apply", "-auto-approve");
-        context.cut("b", Duration.ofHours(1));
+        world.cut("b", Duration.ofHours(1));
 
         Left result = skep.type("doctor", "-no-ports", "-json");
 

@@ -68,15 +68,15 @@ class DrainTest {
 
     private final List<String> replicaShortfalls = new ArrayList<>();
     private boolean monitoring;
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
     void createSwarm() throws IOException {
-        context.close();
+        world.close();
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ReplicaMonitor());
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ReplicaMonitor());
+        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         monitoring = true;
@@ -84,7 +84,7 @@ class DrainTest {
 
     @AfterEach
     void close() {
-        context.close();
+        world.close();
     }
 
     @Test
@@ -167,7 +167,7 @@ class DrainTest {
 
     @Test
     void rebalance_gives_up_after_three_attempts_if_the_swarm_keeps_an_uneven_placement() {
-        swarm().favours(context.engine("delta").member().nodeId());
+        swarm().favours(world.engine("delta").member().nodeId());
         skep.type("drain", "echo");
         skep.type("activate", "echo");
         assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 4L, "foxtrot", 2L));
@@ -226,7 +226,8 @@ class DrainTest {
     void rejects_unknown_hosts_and_services_and_invalid_flags() {
         swarm().makeByHand("services", EngineJson.object().put("Name", "theirs"));
 
-        assertThat(skep.type("drain", "zulu").err()).contains("Host zulu is not in the state", "host.worker[\"echo\"]");
+        assertThat(skep.type("drain", "zulu").err()).contains("Host zulu is not in the state", "delta, echo");
+        assertThat(skep.type("drain", "detla").err()).contains("Did you mean \"delta\"?");
         assertThat(skep.type("drain", "delta", "-surge=some").err()).contains("expected start-first, all or none");
         assertThat(skep.type("rebalance", "wbe").err()).contains("Service wbe does not exist");
         assertThat(skep.type("rebalance", "theirs").err())
@@ -235,7 +236,7 @@ class DrainTest {
     }
 
     private FakeSwarm swarm() {
-        return context.swarms().iterator().next();
+        return world.swarms().iterator().next();
     }
 
     private int changeCount() {
@@ -253,7 +254,7 @@ class DrainTest {
     }
 
     private String availability(String host) {
-        String node = context.engine(host).member().nodeId();
+        String node = world.engine(host).member().nodeId();
         return swarm().objects("nodes").stream()
                 .filter(object -> object.path("ID").asString("").equals(node))
                 .map(object -> object.path("Spec").path("Availability").asString(""))
@@ -265,7 +266,7 @@ class DrainTest {
     private SortedMap<String, Long> tasksPerHost() {
         TreeMap<String, Long> counts = new TreeMap<>();
         for (String host : List.of("m", "delta", "echo", "foxtrot")) {
-            String node = context.engine(host).member().nodeId();
+            String node = world.engine(host).member().nodeId();
             long count = swarm().objects("tasks").stream()
                     .filter(task -> task.path("NodeID").asString("").equals(node))
                     .filter(task ->

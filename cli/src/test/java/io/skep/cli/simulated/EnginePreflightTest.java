@@ -30,13 +30,13 @@ class EnginePreflightTest {
     private Path directory;
 
     private final AtomicInteger restarts = new AtomicInteger();
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createManagerAndTwoWorkers() throws IOException {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
             @Override
             public void before(String target, String action) {
                 restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
@@ -45,7 +45,7 @@ class EnginePreflightTest {
             @Override
             public void after(String target, String action) {}
         });
-        skep = new SimulatedSkep(directory, context, clock);
+        skep = new SimulatedSkep(directory, world, clock);
         writeTopology("27.5", "");
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
         restarts.set(0);
@@ -97,7 +97,7 @@ class EnginePreflightTest {
 
     @Test
     void detects_live_restore_in_an_existing_daemon_json_and_lets_the_topology_disable_it() throws Exception {
-        context.write("c", DAEMON_JSON, "{\"live-restore\": true}");
+        world.write("c", DAEMON_JSON, "{\"live-restore\": true}");
         Left doctor = skep.type("doctor");
         assertThat(doctor.exit()).isNotZero();
         assertThat(doctor.out()).contains("enables live-restore");
@@ -113,7 +113,7 @@ class EnginePreflightTest {
     @Test
     void rolls_back_settings_that_break_containers_and_reactivates_the_first_node() throws IOException {
         List<Optional<String>> before =
-                HOSTS.stream().map(host -> context.file(host, DAEMON_JSON)).toList();
+                HOSTS.stream().map(host -> world.file(host, DAEMON_JSON)).toList();
         writeTopology("27.5", "log_opts = { max-size = \"ten\" }");
 
         Left result = skep.type("apply", "-auto-approve", "-skip-preflight");
@@ -123,7 +123,7 @@ class EnginePreflightTest {
         assertThat(restarts)
                 .as("one restart with the new settings, one with the old")
                 .hasValue(2);
-        assertThat(HOSTS.stream().map(host -> context.file(host, DAEMON_JSON))).isEqualTo(before);
+        assertThat(HOSTS.stream().map(host -> world.file(host, DAEMON_JSON))).isEqualTo(before);
         assertThat(skep.type("status").out()).doesNotContain("drain");
         assertThat(skep.type("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
     }

@@ -62,8 +62,8 @@ class EngineRestartsTest {
             public void after(String target, String action) {}
         };
         FakePace clock = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, restartCounter)) {
-            SimulatedSkep skep = new SimulatedSkep(directory, context, clock);
+        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, restartCounter)) {
+            SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
             writeTopology(TOPOLOGY);
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
             restartCount.set(0);

@@ -93,7 +93,7 @@ class ExistingEngineTest {
 
     private SimulatedSkep createHostWithExistingConfig(String engine) throws IOException {
         FakePace clock = new FakePace();
-        SimulatedWorld context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
+        SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
             @Override
             public void before(String target, String action) {
                 restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
@@ -102,10 +102,10 @@ class ExistingEngineTest {
             @Override
             public void after(String target, String action) {}
         });
-        SimulatedSkep skep = new SimulatedSkep(directory, context, clock);
+        SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
         writeTopology(engine);
         assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        context.write("a", "/etc/docker/daemon.json", EXISTING_DAEMON_JSON);
+        world.write("a", "/etc/docker/daemon.json", EXISTING_DAEMON_JSON);
         return skep;
     }
 

@@ -29,14 +29,14 @@ final class Fleet {
         """;
 
     final FakePace clock = new FakePace();
-    final SimulatedWorld context;
+    final SimulatedWorld world;
     private final SimulatedSkep skep;
     private final Path file;
 
     /** Writes and applies a topology that consists of the hosts and the given blocks. */
     Fleet(Path directory, String blocks) throws IOException {
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         file = Files.writeString(directory.resolve("main.hcl"), HOSTS + blocks);
         runSuccessfully("apply", "-auto-approve");
     }
@@ -59,7 +59,7 @@ final class Fleet {
     }
 
     FakeSwarm swarm() {
-        return context.swarms().iterator().next();
+        return world.swarms().iterator().next();
     }
 
     Left run(String... arguments) {

@@ -43,9 +43,9 @@ class HalfReplacedSecretTest {
     void removes_both_the_deposed_and_the_new_secret() throws IOException {
         AtomicInteger countdown = new AtomicInteger();
         FakePace clock = new FakePace();
-        try (SimulatedWorld context =
+        try (SimulatedWorld world =
                 SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new FailNthRequest(countdown))) {
-            SimulatedSkep skep = new SimulatedSkep(directory, context, clock);
+            SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
             boolean failureInjected = true;
             for (int request = 1; failureInjected; request++) {
                 assertThat(applyWith(skep, "secret \"db\" { driver { name = \"one\" } }")
@@ -58,7 +58,7 @@ class HalfReplacedSecretTest {
                 Left removed = applyWith(skep, "");
 
                 assertThat(removed.exit()).as(removed.out() + removed.err()).isZero();
-                assertThat(context.swarms())
+                assertThat(world.swarms())
                         .allMatch(swarm -> swarm.objects("secrets").isEmpty());
             }
         }

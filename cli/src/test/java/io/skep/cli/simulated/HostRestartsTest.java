@@ -95,16 +95,16 @@ class HostRestartsTest {
 
     private final List<String> reboots = new ArrayList<>();
     private boolean rebootsHosts;
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), context, new FakePace());
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
     void createSwarmOfSmallHosts() throws IOException {
         Drivers.register(new ResizableDriver(new SimulatedDriver()));
-        context.close();
+        world.close();
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RebootRecorder());
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RebootRecorder());
+        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         reboots.clear();
@@ -113,7 +113,7 @@ class HostRestartsTest {
 
     @AfterEach
     void close() {
-        context.close();
+        world.close();
     }
 
     @Test
@@ -139,7 +139,7 @@ class HostRestartsTest {
     @Test
     void no_other_host_is_rebooted_until_the_first_starts_a_container() throws Exception {
         // An engine reads this file when it starts, and then fails to start any container.
-        context.write("delta", DAEMON_JSON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
+        world.write("delta", DAEMON_JSON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
         rebootsHosts = true;
 
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -151,8 +151,8 @@ class HostRestartsTest {
             assertThat(drainedHosts()).containsExactly("delta");
         }
 
-        context.write("delta", DAEMON_JSON, "{}");
-        context.reboot("delta", Duration.ZERO);
+        world.write("delta", DAEMON_JSON, "{}");
+        world.reboot("delta", Duration.ZERO);
 
         assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         assertThat(reboots).hasSize(5);
@@ -172,7 +172,7 @@ class HostRestartsTest {
     }
 
     private List<String> drainedHosts() {
-        return context.swarms().stream()
+        return world.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .filter(node ->
                         node.path("Spec").path("Availability").asString("").equals("drain"))
@@ -197,7 +197,7 @@ class HostRestartsTest {
         @Override
         public void after(String target, String action) {
             if (rebootsHosts && action.equals("create")) {
-                context.reboot(target, Duration.ofSeconds(20));
+                world.reboot(target, Duration.ofSeconds(20));
             }
         }
     }

@@ -37,14 +37,14 @@ class ImagesTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createSwarm() throws IOException {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), FLEET);
         runSuccessfully("apply", "-auto-approve");
         Files.writeString(directory.resolve("main.hcl"), FLEET + SERVICE);
@@ -52,9 +52,9 @@ class ImagesTest {
 
     @Test
     void a_saved_plan_pins_the_digest_even_if_the_tag_moves() {
-        context.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/amd64");
+        world.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/amd64");
         assertThat(runSuccessfully("plan", "-out", "saved")).contains(IMAGE + "@" + FIRST_DIGEST);
-        context.engine("m").registry().stubImage(IMAGE, SECOND_DIGEST, "linux/amd64");
+        world.engine("m").registry().stubImage(IMAGE, SECOND_DIGEST, "linux/amd64");
 
         runSuccessfully("apply", "saved");
 
@@ -65,7 +65,7 @@ class ImagesTest {
 
     @Test
     void warns_of_an_unresolvable_image_and_applies_it_once() {
-        context.engine("m").registry().denyImage(IMAGE, "no such image");
+        world.engine("m").registry().denyImage(IMAGE, "no such image");
 
         String plan = runSuccessfully("plan");
         assertThat(plan).contains("Cannot resolve image", "service.web (main.hcl:7:", "no such image");
@@ -84,13 +84,13 @@ class ImagesTest {
 
         runSuccessfully("apply", "-auto-approve");
 
-        assertThat(context.swarms()).allMatch(swarm -> swarm.objects("tasks").isEmpty());
+        assertThat(world.swarms()).allMatch(swarm -> swarm.objects("tasks").isEmpty());
     }
 
     @Test
     void rejects_an_image_that_no_node_can_run_unless_its_service_is_excluded() {
         setNodePlatformsToAmd64();
-        context.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/s390x");
+        world.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/s390x");
 
         Left refused = skep.type("plan");
 
@@ -101,7 +101,7 @@ class ImagesTest {
     }
 
     private void setNodePlatformsToAmd64() {
-        context.swarms()
+        world.swarms()
                 .forEach(swarm -> swarm.objects("nodes")
                         .forEach(node -> ((ObjectNode) node.path("Description"))
                                 .set(
@@ -116,7 +116,7 @@ class ImagesTest {
     }
 
     private String deployedImage() {
-        return context.swarms()
+        return world.swarms()
                 .iterator()
                 .next()
                 .objects("services")

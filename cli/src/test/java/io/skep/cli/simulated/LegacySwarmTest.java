@@ -81,14 +81,14 @@ class LegacySwarmTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void setUp() throws IOException {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(LEGACY);
     }
 
@@ -97,14 +97,14 @@ class LegacySwarmTest {
         assertThat(runSuccessfully("apply", "-auto-approve"))
                 .contains("Run swarm-agent-master on alpha", "Run swarm-agent on");
 
-        String nodes = "nodes://" + context.engine("bravo").address() + ":2376,"
-                + context.engine("charlie").address() + ":2376";
+        String nodes = "nodes://" + world.engine("bravo").address() + ":2376,"
+                + world.engine("charlie").address() + ":2376";
         assertThat(containerCommand("alpha", "swarm-agent-master"))
                 .isEqualTo("manage -H tcp://0.0.0.0:3376 --strategy binpack --advertise "
-                        + context.engine("alpha").address() + ":3376 " + nodes);
+                        + world.engine("alpha").address() + ":3376 " + nodes);
         assertThat(containerCommand("bravo", "swarm-agent"))
                 .isEqualTo(
-                        "join --advertise " + context.engine("bravo").address() + ":2376 consul://10.9.9.9:8500/swarm");
+                        "join --advertise " + world.engine("bravo").address() + ":2376 consul://10.9.9.9:8500/swarm");
         assertNoChanges();
     }
 
@@ -179,8 +179,8 @@ class LegacySwarmTest {
             directory = Files.createDirectory(root.resolve("at-" + killPoint));
             ProcessKiller killer = new ProcessKiller();
             FakePace clock = new FakePace();
-            context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, killer);
-            skep = new SimulatedSkep(directory, context, clock);
+            world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, killer);
+            skep = new SimulatedSkep(directory, world, clock);
             writeTopology(LEGACY);
             runSuccessfully("apply", "-auto-approve");
             containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
@@ -192,7 +192,7 @@ class LegacySwarmTest {
             killer.lifetime = ProcessLifetime.unlimited();
 
             for (String host : HOSTS) {
-                if (context.engine(host).member().state().equals("active")) {
+                if (world.engine(host).member().state().equals("active")) {
                     assertThat(legacyContainerNames(host))
                             .as(host + ", killed at " + killPoint)
                             .isEmpty();
@@ -210,7 +210,7 @@ class LegacySwarmTest {
     @Test
     void rejects_an_engine_with_a_cluster_store_before_changing_anything() throws IOException {
         runSuccessfully("apply", "-auto-approve");
-        context.engine("alpha").clusterStore("consul://10.9.9.9:8500");
+        world.engine("alpha").clusterStore("consul://10.9.9.9:8500");
         writeTopology(SWARM_MODE);
 
         Left plan = skep.type("plan");
@@ -340,7 +340,7 @@ class LegacySwarmTest {
     private void createDockerMachineSwarm() throws IOException {
         writeTopology(ENGINE_ONLY);
         runSuccessfully("apply", "-auto-approve");
-        String address = context.engine("alpha").address();
+        String address = world.engine("alpha").address();
         FakeContainers alphaContainers = containers("alpha");
         alphaContainers.runExternally(
                 "swarm-agent-master",
@@ -373,7 +373,7 @@ class LegacySwarmTest {
     }
 
     private FakeContainers containers(String host) {
-        return context.engine(host).containers();
+        return world.engine(host).containers();
     }
 
     private String containerCommand(String host, String name) {

@@ -45,16 +45,16 @@ class LocalVolumeWarningsTest {
     private Path directory;
 
     private final FakePace clock = new FakePace();
-    private SimulatedWorld context;
+    private SimulatedWorld world;
 
     @BeforeEach
     void createEmptyFleet() {
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
     }
 
     @AfterEach
     void close() {
-        context.close();
+        world.close();
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class LocalVolumeWarningsTest {
     }
 
     private Left run(String... arguments) {
-        return new SimulatedSkep(directory, context, clock).type(arguments);
+        return new SimulatedSkep(directory, world, clock).type(arguments);
     }
 
     private String runSuccessfully(String... arguments) {

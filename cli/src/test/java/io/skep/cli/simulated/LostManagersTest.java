@@ -36,22 +36,22 @@ class LostManagersTest {
     private Path directory;
 
     private FakePace clock = new FakePace();
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createThreeManagers() throws IOException {
         clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         runExpecting(0, "apply", "-auto-approve");
     }
 
     @Test
     void reports_unreachable_managers_and_plans_nothing() {
-        context.cut("m-1", Duration.ofHours(1));
-        context.cut("m-2", Duration.ofHours(1));
+        world.cut("m-1", Duration.ofHours(1));
+        world.cut("m-2", Duration.ofHours(1));
 
         assertThat(runExpecting(1, "status"))
                 .contains("lost quorum: only 1 of its 3 managers responds (m-0)", "skep swarm recover");
@@ -61,8 +61,8 @@ class LostManagersTest {
 
     @Test
     void an_ordinary_plan_does_not_recreate_managers_whose_hosts_are_missing() throws Exception {
-        context.vanish("m-1");
-        context.vanish("m-2");
+        world.vanish("m-1");
+        world.vanish("m-2");
 
         assertThat(runExpecting(8, "plan"))
                 .contains(
@@ -70,24 +70,24 @@ class LostManagersTest {
                         "The hosts of 2 of 3 managers are missing",
                         "skep swarm recover");
         assertThat(runExpecting(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
-        assertThat(context.names()).containsExactly("m-0");
+        assertThat(world.names()).containsExactly("m-0");
     }
 
     @Test
     void recovery_requires_the_disaster_flag_and_confirmation() throws Exception {
-        context.vanish("m-1");
-        context.vanish("m-2");
+        world.vanish("m-1");
+        world.vanish("m-2");
 
         assertThat(runExpecting(8, "swarm", "recover", "-auto-approve"))
                 .contains("its log ends at index 40 of term 2", "will be lost", "swarm recover -disaster");
         assertThat(runExpecting(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
-        assertThat(context.swarms()).noneMatch(swarm -> swarm.holds());
+        assertThat(world.swarms()).noneMatch(swarm -> swarm.holds());
     }
 
     @Test
     void recovery_leaves_one_manager_and_apply_restores_the_others() throws Exception {
-        context.vanish("m-1");
-        context.vanish("m-2");
+        world.vanish("m-1");
+        world.vanish("m-2");
 
         assertThat(runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve"))
                 .contains("The swarm now runs with one manager", " apply");
@@ -101,10 +101,10 @@ class LostManagersTest {
 
     @Test
     void finishing_an_interrupted_recovery_requires_the_disaster_flag() throws Exception {
-        context.vanish("m-1");
-        context.vanish("m-2");
+        world.vanish("m-1");
+        world.vanish("m-2");
         runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve");
-        FakeSwarm swarm = context.swarms().iterator().next();
+        FakeSwarm swarm = world.swarms().iterator().next();
         String ghost = swarm.makeByHand("nodes", EngineJson.object().put("Role", "manager"));
         swarm.byHand("nodes", ghost, entry -> {
             entry.put("Expelled", true).set("Status", EngineJson.object());
@@ -131,10 +131,10 @@ class LostManagersTest {
                 directory.resolve("main.hcl"),
                 TOPOLOGY.replace("data_path_port = 7777", "data_path_port = 7777\n autolock = true"));
         runExpecting(0, "apply", "-auto-approve");
-        String key = context.swarms().iterator().next().unlockKey();
+        String key = world.swarms().iterator().next().unlockKey();
         assertThat(runExpecting(0, "swarm", "unlock")).contains("No manager is locked.");
         for (String host : List.of("m-0", "m-1", "m-2")) {
-            context.reboot(host, Duration.ofSeconds(1));
+            world.reboot(host, Duration.ofSeconds(1));
         }
         clock.pause(Duration.ofSeconds(30));
 

@@ -48,14 +48,14 @@ class PsLogsExecTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld context = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createSwarm() throws IOException {
         FakePace clock = new FakePace();
-        context = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
-        skep = new SimulatedSkep(directory, context, clock);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
     }
@@ -89,7 +89,7 @@ class PsLogsExecTest {
 
     @Test
     void ps_shows_a_failed_task_until_it_is_replaced_and_filters_by_state() {
-        FakeSwarm swarm = context.swarms().iterator().next();
+        FakeSwarm swarm = world.swarms().iterator().next();
         swarm.lacks("web:1");
         String service = findId(swarm, "services", "web");
         swarm.byHand(
@@ -123,7 +123,7 @@ class PsLogsExecTest {
 
     @Test
     void logs_prefixes_each_line_with_its_task() {
-        FakeSwarm swarm = context.swarms().iterator().next();
+        FakeSwarm swarm = world.swarms().iterator().next();
         swarm.prints(findTaskId(swarm, "web", "delta"), 1, "hello\n");
         swarm.prints(findTaskId(swarm, "web", "delta"), 2, "trouble\n");
         swarm.prints(findTaskId(swarm, "every", "delta"), 1, "not asked for\n");
@@ -150,7 +150,7 @@ class PsLogsExecTest {
     @Test
     void exec_runs_on_several_hosts_and_prefixes_each_line_with_its_host() throws Exception {
         Left result = skep.type("exec", "-all", "--", "hostname");
-        context.cut("echo", Duration.ofHours(1));
+        world.cut("echo", Duration.ofHours(1));
         Left failed =
                 skep.type("exec", "-host=echo", "-host=host.worker[\"delta\"]", "-host=m", "--", "hostname", "-f");
 
@@ -176,7 +176,7 @@ class PsLogsExecTest {
     @Test
     void exec_runs_in_the_container_of_one_task() {
         for (String host : List.of("m", "delta", "echo")) {
-            context.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
+            world.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
         }
 
         Left result = skep.type("exec", "-service=web", "-host=delta", "--", "cat", "/etc/it's");
@@ -207,7 +207,7 @@ class PsLogsExecTest {
     }
 
     private String findTaskId(FakeSwarm swarm, String service, String host) {
-        String node = context.engine(host).member().nodeId();
+        String node = world.engine(host).member().nodeId();
         return swarm.objects("tasks").stream()
                 .filter(task -> task.path("ServiceID").asString("").equals(findId(swarm, "services", service)))
                 .filter(task -> task.path("NodeID").asString("").equals(node))

@@ -79,7 +79,7 @@ class StatusTest {
         assertThat(result.out())
                 .contains(
                         "Managers: 2 of 3 reachable; cannot tolerate a manager failure",
-                        "The swarm will lose quorum if another manager fails",
+                        "The swarm will lose quorum if one reachable manager fails",
                         "Node m-2 is down.");
     }
 

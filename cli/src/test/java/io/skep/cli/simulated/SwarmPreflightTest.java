@@ -87,7 +87,7 @@ class SwarmPreflightTest {
 
         Instant start = fleet.clock.now();
         fleet.runSuccessfully("destroy", "-auto-approve");
-        assertThat(fleet.context.names()).isEmpty();
+        assertThat(fleet.world.names()).isEmpty();
         assertThat(Duration.between(start, fleet.clock.now()))
                 .as("simulated time")
                 .isLessThan(Duration.ofSeconds(30));
@@ -96,7 +96,7 @@ class SwarmPreflightTest {
     @Test
     void destroy_is_refused_at_once_if_no_manager_answers() throws IOException {
         Fleet fleet = new Fleet(directory, NO_RESTART_SERVICE);
-        fleet.context.cut("m", Duration.ofDays(1));
+        fleet.world.cut("m", Duration.ofDays(1));
         assertThat(runExpectingRefusal(fleet, "destroy", "-auto-approve"))
                 .contains("No manager can remove the nodes", "-forget-unreachable");
     }

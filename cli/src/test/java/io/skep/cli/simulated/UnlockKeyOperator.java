@@ -16,11 +16,11 @@ import java.util.Optional;
  */
 public final class UnlockKeyOperator {
 
-    private final SimulatedWorld context;
+    private final SimulatedWorld world;
     private Optional<String> savedKey = Optional.empty();
 
-    public UnlockKeyOperator(SimulatedWorld context) {
-        this.context = context;
+    public UnlockKeyOperator(SimulatedWorld world) {
+        this.world = world;
     }
 
     /** Returns the value of a variable in skep's environment. */
@@ -33,7 +33,7 @@ public final class UnlockKeyOperator {
         if (messages.stream().anyMatch(line -> line.contains("run `skep swarm unlock`"))) {
             savedKey.ifPresent(key -> lockedSoleManagers().forEach(member -> member.unlock(key)));
         } else if (messages.stream().anyMatch(line -> line.contains(Autolock.KEY_VARIABLE))) {
-            context.swarms().stream()
+            world.swarms().stream()
                     .filter(swarm -> !swarm.over() && swarm.holds())
                     .forEach(swarm -> savedKey = Optional.of(swarm.unlockKey()));
         }
@@ -47,8 +47,8 @@ public final class UnlockKeyOperator {
     }
 
     private List<FakeMember> lockedSoleManagers() {
-        return context.names().stream()
-                .map(context::engine)
+        return world.names().stream()
+                .map(world::engine)
                 .filter(engine -> Optional.ofNullable(engine.swarm())
                         .filter(swarm -> managerCount(swarm) == 1)
                         .isPresent())

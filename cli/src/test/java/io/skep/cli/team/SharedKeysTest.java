@@ -72,8 +72,8 @@ class SharedKeysTest {
             public void after(String host, String act) {}
         };
         FakePace clock = new FakePace();
-        try (SimulatedWorld context = SimulatedWorld.inMemory(ann.file(""), clock, observer)) {
-            assertThat(new SimulatedSkep(ann.directory(), context, clock)
+        try (SimulatedWorld world = SimulatedWorld.inMemory(ann.file(""), clock, observer)) {
+            assertThat(new SimulatedSkep(ann.directory(), world, clock)
                             .type("apply", "-auto-approve")
                             .exit())
                     .isZero();

@@ -52,8 +52,7 @@ final class Interpolation {
     }
 
     static InterpolationException totalLimitExceeded() {
-        return new InterpolationException(
-                "With their variables expanded, the values of a file may hold at most 32 MiB.");
+        return new InterpolationException("The file's values exceed 32 MiB after variable expansion.");
     }
 
     /** Returns the text with its variables expanded. */

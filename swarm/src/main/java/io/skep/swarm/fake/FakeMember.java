@@ -73,6 +73,7 @@ public final class FakeMember {
 
     /** Sets the node's state, ID and swarm. The swarm is null if it is not part of the simulation. */
     public void setMembership(String newState, String newNodeId, @Nullable FakeSwarm newSwarm) {
+        // Both the old swarm and the new one change.
         markDirty();
         state = newState;
         nodeId = newNodeId;

@@ -160,6 +160,6 @@ class DockerDifferencesTest {
         assertThat(diagnostics(includes)).contains("at most 1,000 Compose files");
         StackFixture copies = StackFixture.service("env_file: a.env");
         copies.files.withFile("a.env", "A=" + "x".repeat(1 << 19) + "\n" + "B=$A\n".repeat(100));
-        assertThat(diagnostics(copies)).contains("at most 32 MiB");
+        assertThat(diagnostics(copies)).contains("exceed 32 MiB");
     }
 }

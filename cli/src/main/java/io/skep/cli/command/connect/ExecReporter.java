@@ -37,7 +37,11 @@ interface ExecReporter {
     /** Reports the exit code of a command that ran in a task's container. */
     void reportTaskResult(String location, int exitCode);
 
-    /** Human-readable output. The command's standard error and skep's own status lines go to standard error. */
+    /**
+     * Human-readable output. The command's standard error and skep's own status lines go to standard error.
+     *
+     * @param dataOut standard output, with control characters left unescaped when it is piped
+     */
     record HumanOutput(PrintWriter out, PrintWriter err, PrintWriter dataOut) implements ExecReporter {
 
         @Override

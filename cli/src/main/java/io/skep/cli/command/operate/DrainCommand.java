@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
         name = "drain",
         description = {
             "Move all tasks off hosts, one host at a time.",
-            "Waits until the tasks run elsewhere. Exits with 8 and leaves the host active if a service would lose tasks."
+            "Waits until the tasks run elsewhere. Exits with 8 and leaves the host active if a service would lose tasks.",
+            "The next apply activates the host again, unless the topology drains it too."
         },
         footer = "  skep drain worker-1")
 public final class DrainCommand implements Callable<Integer> {

@@ -143,7 +143,7 @@ public final class InitCommand implements Callable<Integer> {
             List<InventoryHost> hosts, List<InventoryHost> managerGroup, List<String> notes) {
         if (!managerGroup.isEmpty()) {
             if (requestedManagerCount <= 0) {
-                notes.add("The managers are the hosts in the inventory's group of managers.");
+                notes.add("Managers were taken from the inventory's manager group.");
                 return managerGroup;
             }
             notes.add("The inventory's group of managers is ignored, because -managers selects the first hosts.");
