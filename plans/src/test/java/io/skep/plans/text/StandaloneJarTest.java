@@ -117,6 +117,11 @@ class StandaloneJarTest {
 
     private static Stream<Path> libraryFiles() throws IOException {
         Path classes = classesDirectory();
-        return Files.walk(classes).filter(file -> LIBRARY.stream().anyMatch(classes.relativize(file)::startsWith));
+        try (Stream<Path> files = Files.walk(classes)) {
+            return files
+                    .filter(file -> LIBRARY.stream().anyMatch(classes.relativize(file)::startsWith))
+                    .toList()
+                    .stream();
+        }
     }
 }
