@@ -239,13 +239,15 @@ class SimulatedCommandsTest {
             }
         };
 
-        Left first = new SimulatedSkep(directory, interruptingPace).type("apply", "-auto-approve");
+        // In one JVM, the simulated driver uses the fleet of the run that started last. With one step at a time, the
+        // first run does nothing while the second is open.
+        Left first = new SimulatedSkep(directory, interruptingPace).type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(second).singleElement().satisfies(result -> {
             assertThat(result.exit()).isEqualTo(4);
             assertThat(result.err()).contains("lock");
         });
-        assertThat(first.exit()).isZero();
+        assertThat(first.exit()).as(first.out() + first.err()).isZero();
         assertThat(new SimulatedSkep(directory, interruptingPace).type("plan").out())
                 .contains("No changes.");
     }
