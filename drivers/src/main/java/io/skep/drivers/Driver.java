@@ -72,6 +72,18 @@ public interface Driver {
         return List.of();
     }
 
+    /**
+     * Checks that a host with the site's settings can be created: that the cloud accepts the credentials and has the
+     * region, image and size. Read-only. A plan calls it once for each distinct set of settings among the hosts that it
+     * creates. Settings that are sensitive or not known yet are absent.
+     *
+     * @return the account that would be billed, or empty if this driver's hosts cost nothing
+     * @throws io.skep.plans.failure.UserError if creation is certain to fail; the message says what to change
+     */
+    default Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
+        return Optional.empty();
+    }
+
     /** Creates or completes the host. Returns it in the ready state, as {@link #find} would. */
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException;
 

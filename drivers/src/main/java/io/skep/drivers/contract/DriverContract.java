@@ -8,8 +8,11 @@ import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /**
  * The contract tests for every driver that creates hosts. Each such driver, including a third-party one, has a test
@@ -38,8 +41,19 @@ public abstract class DriverContract extends HostContract {
     /** Returns a snapshot of the foreign object's current state. */
     protected abstract Object foreignNow(HostTag tag) throws Exception;
 
+    /** Returns the faults of the mock cloud, for a driver that talks to a cloud's API. */
+    protected Optional<CloudFaults> faults() {
+        return Optional.empty();
+    }
+
+    @TestFactory
+    List<DynamicTest> survives_the_faults_of_a_real_cloud() {
+        return faults().map(faults -> new CloudFaultScenarios(this, faults).tests())
+                .orElse(List.of());
+    }
+
     /** Returns whether the next run would find the host or any leftovers of it. */
-    private boolean hasHostOrLeftovers() throws Exception {
+    final boolean hasHostOrLeftovers() throws Exception {
         return driver().find(site(), tag()).isPresent()
                 || driver().remains(site(), tag()).isPresent();
     }

@@ -1,6 +1,7 @@
 package io.skep.drivers.registry;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.PowerControl;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
@@ -47,12 +48,18 @@ final class IsolatedDriverLoader {
             throw new UserError("The directory " + directory + " contains the driver \""
                     + driver.get().name() + "\". Rename the directory to match the driver.");
         }
-        return (Driver) Proxy.newProxyInstance(
-                Driver.class.getClassLoader(),
-                driver.get() instanceof PowerControl
-                        ? new Class<?>[] {Driver.class, PowerControl.class}
-                        : new Class<?>[] {Driver.class},
-                (_, method, args) -> call(loader, driver.get(), method, args));
+        return isolate(loader, driver.get());
+    }
+
+    /** Returns a proxy that has the driver's capabilities, and calls it with its own context class loader. */
+    private static Driver isolate(ClassLoader loader, Driver driver) {
+        Class<?>[] capabilities = Stream.of(Driver.class, PowerControl.class, ExternalHosts.class)
+                .filter(capability -> capability.isInstance(driver))
+                .toArray(Class<?>[]::new);
+        return (Driver) Proxy.newProxyInstance(Driver.class.getClassLoader(), capabilities, (_, method, args) -> {
+            Object result = call(loader, driver, method, args);
+            return result instanceof Driver derived ? isolate(loader, derived) : result;
+        });
     }
 
     private static URL[] listJars(Path directory) {
