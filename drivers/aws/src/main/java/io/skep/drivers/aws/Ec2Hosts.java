@@ -5,6 +5,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.aws.credentials.AwsCredentials;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
@@ -17,7 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
@@ -44,7 +44,7 @@ final class Ec2Hosts {
     static Ec2Hosts withDefaults() {
         return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
-                DefaultCredentialsProvider.builder().build(),
+                AwsCredentials.resolve(Optional.empty(), System.getenv()),
                 Ec2Region.STATE_CHANGE,
                 Ec2Region.CONSISTENCY));
     }

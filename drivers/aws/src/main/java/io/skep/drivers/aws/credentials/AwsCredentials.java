@@ -1,0 +1,173 @@
+package io.skep.drivers.aws.credentials;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.profiles.Profile;
+
+/**
+ * Chooses one source of AWS credentials, in the order of the SDK's default chain. Unlike that chain, it never moves on
+ * when a configured source fails, because the next source may be another identity in another account.
+ */
+public final class AwsCredentials {
+
+    private static final String NOT_FOUND = "No AWS credentials were found. Like the AWS CLI, skep uses the variables"
+            + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, the profile in ~/.aws that AWS_PROFILE names, a web"
+            + " identity, or the role of this machine. Run `aws configure` or `aws sso login`.";
+
+    private static final Set<String> CREDENTIAL_PROPERTIES = Set.of(
+            "aws_access_key_id",
+            "aws_secret_access_key",
+            "credential_process",
+            "login_session",
+            "role_arn",
+            "sso_account_id",
+            "sso_session",
+            "sso_start_url");
+
+    private final AwsEnvironment environment;
+
+    private AwsCredentials(AwsEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /**
+     * Returns a provider that reads nothing until it is first asked, and renews temporary credentials. It fails with an
+     * {@link SdkClientException} whose message is written for the user.
+     *
+     * @param profile a profile that takes precedence over every variable, like the AWS CLI's {@code --profile}
+     * @param environment the variables that choose the source. The SDK reads the process's own for the endpoints of
+     *     STS, SSO and the container and instance roles, and for the SSO token cache.
+     */
+    public static AwsCredentialsProvider resolve(Optional<String> profile, Map<String, String> environment) {
+        AwsCredentials credentials = new AwsCredentials(new AwsEnvironment(environment));
+        return new SingleSourceProvider(() -> profile.map(credentials::profile).orElseGet(credentials::choose));
+    }
+
+    /**
+     * Returns the region in {@code AWS_REGION}, {@code AWS_DEFAULT_REGION} or the profile. Makes no request.
+     *
+     * @throws SdkClientException if a file in {@code ~/.aws} cannot be parsed
+     */
+    public static Optional<String> defaultRegion(Optional<String> profile, Map<String, String> environment) {
+        AwsEnvironment aws = new AwsEnvironment(environment);
+        return aws.variable("AWS_REGION")
+                .or(() -> aws.variable("AWS_DEFAULT_REGION"))
+                .or(() -> aws.profiles()
+                        .profile(profile.orElseGet(aws::profileName))
+                        .flatMap(found -> found.property("region")));
+    }
+
+    private CredentialOrigin choose() {
+        if (System.getProperty("aws.accessKeyId") != null) {
+            return new CredentialOrigin(
+                    "The AWS credentials in the Java system properties cannot be used",
+                    "Set aws.accessKeyId and aws.secretAccessKey.",
+                    SystemPropertyCredentialsProvider::create);
+        }
+        if (hasAny("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")) {
+            return new CredentialOrigin(
+                    "The AWS credentials in the environment cannot be used",
+                    "Set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or neither.",
+                    this::keys);
+        }
+        if (hasAny("AWS_WEB_IDENTITY_TOKEN_FILE")) {
+            return new CredentialOrigin(
+                    "The AWS web identity cannot be used",
+                    "Check AWS_WEB_IDENTITY_TOKEN_FILE, AWS_ROLE_ARN and the role's trust policy.",
+                    this::webIdentity);
+        }
+        String name = environment.profileName();
+        if (!name.equals(AwsEnvironment.DEFAULT_PROFILE)
+                || environment
+                        .profiles()
+                        .profile(name)
+                        .filter(AwsCredentials::hasCredentials)
+                        .isPresent()) {
+            return profile(name);
+        }
+        if (hasAny("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
+            return new CredentialOrigin(
+                    "The AWS role of this container cannot be used",
+                    "Check the role of the task or pod.",
+                    () -> ContainerCredentialsProvider.builder().build());
+        }
+        if (environment
+                .variable("AWS_EC2_METADATA_DISABLED")
+                .filter(Boolean::parseBoolean)
+                .isPresent()) {
+            throw SdkClientException.create(NOT_FOUND);
+        }
+        return new CredentialOrigin(
+                NOT_FOUND + " The role of this machine cannot be used", "", InstanceProfileCredentialsProvider::create);
+    }
+
+    private CredentialOrigin profile(String name) {
+        Profile profile = environment
+                .profiles()
+                .profile(name)
+                .orElseThrow(() -> SdkClientException.create("The AWS profile \"" + name + "\" is not in "
+                        + environment.configFile() + " or " + environment.credentialsFile()
+                        + ". Run `aws configure list-profiles` to see the profiles."));
+        if (!hasCredentials(profile)) {
+            throw SdkClientException.create("The AWS profile \"" + name + "\" has no credentials. Run `aws configure"
+                    + " --profile " + name + "`, or name no profile to use the role of this machine.");
+        }
+        return new CredentialOrigin(
+                "The AWS profile \"" + name + "\" cannot be used",
+                "Run `" + repairCommand(profile) + " --profile " + name + "`.",
+                () -> ProfileCredentialsProvider.builder()
+                        .profileFile(environment.profiles())
+                        .profileName(name)
+                        .build());
+    }
+
+    private static String repairCommand(Profile profile) {
+        if (profile.property("sso_account_id").isPresent()) {
+            return "aws sso login";
+        }
+        return profile.property("login_session").isPresent() ? "aws login" : "aws sts get-caller-identity";
+    }
+
+    private static boolean hasCredentials(Profile profile) {
+        return profile.properties().keySet().stream().anyMatch(CREDENTIAL_PROPERTIES::contains);
+    }
+
+    private AwsCredentialsProvider keys() {
+        String id = required("AWS_ACCESS_KEY_ID");
+        String secret = required("AWS_SECRET_ACCESS_KEY");
+        Optional<String> token = environment.variable("AWS_SESSION_TOKEN");
+        return StaticCredentialsProvider.create(
+                token.isPresent()
+                        ? AwsSessionCredentials.create(id, secret, token.get())
+                        : AwsBasicCredentials.create(id, secret));
+    }
+
+    private AwsCredentialsProvider webIdentity() {
+        return WebIdentityTokenFileCredentialsProvider.builder()
+                .webIdentityTokenFile(Path.of(required("AWS_WEB_IDENTITY_TOKEN_FILE")))
+                .roleArn(required("AWS_ROLE_ARN"))
+                .roleSessionName(environment.variable("AWS_ROLE_SESSION_NAME").orElse("skep"))
+                .build();
+    }
+
+    private String required(String name) {
+        return environment.variable(name).orElseThrow(() -> SdkClientException.create(name + " is not set"));
+    }
+
+    private boolean hasAny(String... names) {
+        return Stream.of(names).anyMatch(name -> environment.variable(name).isPresent());
+    }
+}
