@@ -1,14 +1,15 @@
 package io.skep.drivers.digitalocean;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
@@ -19,31 +20,41 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import java.time.Duration;
+import io.skep.plans.text.value.Values;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Provisions hosts as DigitalOcean Droplets. Creates tags and firewalls before the Droplet and deletes them after it,
  * so whatever an interrupted run leaves behind can be found by its tags.
+ *
+ * <p>As {@link ExternalHosts}, it identifies a machine by the Droplet's numeric ID, which is {@code DropletID} in Docker
+ * Machine's {@code config.json}. No setting is needed to locate it. The key pair is {@code SSHKeyID}, but only if {@code
+ * SSHKeyFingerprint} is empty: otherwise the key is the user's own, and must stay.
  */
-public final class DigitalOceanDriver implements Driver, PowerControl {
+public final class DigitalOceanDriver implements Driver, PowerControl, ExternalHosts {
 
-    private final DigitalOceanClient client;
-    private final Droplets droplets;
-    private final DropletFirewalls firewalls;
+    private final Map<String, String> environment;
+    private final HttpTransport transport;
+    private final DigitalOceanPacing pacing;
 
     /** Creates a driver that reads its token from the environment. */
     public DigitalOceanDriver() {
-        this(System.getenv(), JdkHttpTransport.forCloud(Optional.empty()), Duration.ofSeconds(3));
+        this(System.getenv(), JdkHttpTransport.forCloud(Optional.empty()), InstantSource.system(), Thread::sleep);
     }
 
-    DigitalOceanDriver(Map<String, String> environment, HttpTransport transport, Duration pollInterval) {
-        this.client = new DigitalOceanClient(environment, transport);
-        this.droplets = new Droplets(client, RetryPolicy.ofAttempts(300, pollInterval));
-        this.firewalls = new DropletFirewalls(client);
+    DigitalOceanDriver(
+            Map<String, String> environment,
+            HttpTransport transport,
+            InstantSource clock,
+            RetryPolicy.Sleeper sleeper) {
+        this.environment = Map.copyOf(environment);
+        this.transport = transport;
+        this.pacing = DigitalOceanPacing.on(clock, sleeper);
     }
 
     @Override
@@ -68,27 +79,25 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return droplets.find(tag).map(droplet -> toFound(site, droplet));
+        return droplets(site).find(tag).map(droplet -> toFound(site, droplet));
     }
 
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (tagExists(DropletTags.of(tag))) {
+        if (tagExists(site, DropletTags.of(tag))) {
             return Optional.of("its tag and firewall");
         }
         String sharedTagName = DropletTags.of(tag.owner());
-        boolean orphaned =
-                tagExists(sharedTagName) && droplets.findByTag(sharedTagName).isEmpty();
+        boolean orphaned = tagExists(site, sharedTagName)
+                && droplets(site).findByTag(sharedTagName).isEmpty();
         return orphaned ? Optional.of("the tag and firewall of its topology") : Optional.empty();
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        if (client.token().isEmpty()) {
-            throw new DriverUnavailableException("DIGITALOCEAN_TOKEN is not set.");
-        }
+        requireToken(site);
         List<Tagged> hosts = new ArrayList<>();
-        for (Droplet droplet : droplets.listAll()) {
+        for (Droplet droplet : droplets(site).listAll()) {
             DropletTags.parseHostTag(droplet.tags())
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
                     .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, droplet))));
@@ -99,61 +108,131 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         DropletSettings settings = new DropletSettings(site.settings());
-        Optional<Droplet> existing = droplets.find(tag);
+        Optional<Droplet> existing = droplets(site).find(tag);
         if (existing.isPresent() && !loginKey(site).exists()) {
             throw new UserError("The SSH key for host " + tag.name() + " is missing from "
                     + loginKey(site).file()
                     + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with"
                     + " `skep apply -replace='" + tag.address() + "'`.");
         }
+        if (DropletTags.of(tag).length() > DropletSettings.MAX_TAG_LENGTH) {
+            throw new UserError("The tag that identifies host " + tag.name() + " would be longer than the "
+                    + DropletSettings.MAX_TAG_LENGTH
+                    + " characters that DigitalOcean allows. Shorten the name or address of the host.");
+        }
+        DropletFirewalls firewalls = new DropletFirewalls(client(site));
+        String publicKey;
+        Optional<String> registeredKey = Optional.empty();
         // The lock keeps a concurrent destroy of the last host from removing the shared resources before this host's
         // tag exists.
         synchronized (this) {
-            loginKey(site).ensure();
-            ensureTag(DropletTags.of(tag.owner()));
+            publicKey = loginKey(site).ensure();
+            ensureTag(site, DropletTags.of(tag.owner()));
             firewalls.ensureShared(tag.owner());
-            ensureTag(DropletTags.of(tag));
+            ensureTag(site, DropletTags.of(tag));
             firewalls.ensureForHost(tag, settings.inboundRules());
+            if (existing.isEmpty()) {
+                registeredKey = new DropletLoginKeys(client(site)).register(tag.owner(), publicKey);
+                if (registeredKey.isEmpty()
+                        && Values.textsOf(site.settings(), "ssh_keys").isEmpty()) {
+                    site.say(
+                            "The token may not register SSH keys, so DigitalOcean emails a root password. The first boot removes it.");
+                }
+            }
         }
-        Droplet droplet = IdempotentCreate.findOrCreate(
-                () -> droplets.find(tag),
-                () -> droplets.create(tag, settings, loginKey(site).ensure()));
-        return toFound(site, droplets.ensureRunning(tag, droplet.id()));
+        return toFound(site, droplets(site).ensure(new DropletRequest(tag, settings, publicKey), registeredKey));
+    }
+
+    @Override
+    public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
+        requireToken(site);
+        return Optional.of(new DigitalOceanAccountCheck(client(site), site.settings()).run());
+    }
+
+    private void requireToken(Site site) throws DriverUnavailableException {
+        if (client(site).token().isEmpty()) {
+            throw new DriverUnavailableException("DIGITALOCEAN_TOKEN is not set.");
+        }
+    }
+
+    @Override
+    public Set<Power> supportedPowerStates(Entries settings) {
+        return Set.of(Power.ON, Power.OFF, Power.KILLED);
     }
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        Optional<Droplet> droplet = droplets.find(tag);
-        if (droplet.isEmpty()) {
-            return;
+        Optional<Droplet> droplet = droplets(site).find(tag);
+        if (droplet.isPresent()) {
+            droplets(site).setPower(droplet.get().id(), desired);
         }
-        if (desired == Power.ON) {
-            droplets.ensureRunning(tag, droplet.get().id());
-        } else {
-            droplets.shutDown(tag, droplet.get());
+    }
+
+    @Override
+    public Driver withEnvironment(Map<String, String> variables) {
+        return new DigitalOceanDriver(variables, transport, pacing.clock(), pacing.sleeper());
+    }
+
+    @Override
+    public Optional<ExternalHost> findExternal(Site site, String id) throws RemoteException, InterruptedException {
+        return droplets(site)
+                .read(numeric(id))
+                .map(droplet -> new ExternalHost(
+                        switch (droplet.status()) {
+                            case "new" -> Status.STARTING;
+                            case "active" -> Status.RUNNING;
+                            case "off", "archive" -> Status.STOPPED;
+                            default -> Status.ERROR;
+                        },
+                        droplet.address("public"),
+                        droplet.address("private")));
+    }
+
+    @Override
+    public void setExternalPower(Site site, String id, Power desired) throws RemoteException, InterruptedException {
+        droplets(site).setPower(numeric(id), desired);
+    }
+
+    @Override
+    public void destroyExternal(Site site, String id, Optional<String> keyPair)
+            throws RemoteException, InterruptedException {
+        Optional<String> keyId = keyPair.map(DigitalOceanDriver::numeric);
+        droplets(site).delete(numeric(id));
+        if (keyId.isPresent()) {
+            new DropletLoginKeys(client(site)).delete(keyId.get());
         }
+    }
+
+    /** An ID becomes part of a path, where anything but a number could address other resources. */
+    private static String numeric(String id) {
+        if (!id.matches("[0-9]+")) {
+            throw new UserError("\"" + id + "\" is not a DigitalOcean ID, which is a number.");
+        }
+        return id;
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         String hostTagName = DropletTags.of(tag);
-        for (Droplet droplet : droplets.findByTag(hostTagName)) {
-            droplets.delete(tag, droplet);
+        DropletFirewalls firewalls = new DropletFirewalls(client(site));
+        for (Droplet droplet : droplets(site).findByTag(hostTagName)) {
+            droplets(site).delete(droplet.id());
         }
         // The API paginates by page number, so a thread that reads a list while another deletes from it can miss
         // entries.
         synchronized (this) {
             firewalls.remove(hostTagName);
-            for (String name : listTags()) {
+            for (String name : listTags(site)) {
                 if (name.startsWith(DropletTags.hostKeyTagPrefix(tag))) {
-                    client.delete("/tags/" + name);
+                    client(site).delete("/tags/" + name);
                 }
             }
-            client.delete("/tags/" + hostTagName);
-            if (hasNoHosts(tag.owner())) {
+            client(site).delete("/tags/" + hostTagName);
+            if (hasNoHosts(site, tag.owner())) {
                 String sharedTagName = DropletTags.of(tag.owner());
                 firewalls.remove(sharedTagName);
-                client.delete("/tags/" + sharedTagName);
+                new DropletLoginKeys(client(site)).remove(tag.owner());
+                client(site).delete("/tags/" + sharedTagName);
                 loginKey(site).remove();
             }
         }
@@ -163,25 +242,27 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
      * Returns whether the topology has no hosts left, including partly created ones. A host's tag is created first and
      * deleted last.
      */
-    private boolean hasNoHosts(Ownership owner) throws RemoteException, InterruptedException {
-        return listTags().stream()
+    private boolean hasNoHosts(Site site, Ownership owner) throws RemoteException, InterruptedException {
+        return listTags(site).stream()
                 .flatMap(name -> DropletTags.parseHostTag(List.of(name)).stream())
                 .noneMatch(tag -> tag.owner().equals(owner));
     }
 
-    private List<String> listTags() throws RemoteException, InterruptedException {
-        return client.list("/tags", "tags").stream()
+    private List<String> listTags(Site site) throws RemoteException, InterruptedException {
+        return client(site).list("/tags", "tags").stream()
                 .map(tag -> tag.path("name").asString(""))
                 .toList();
     }
 
-    private void ensureTag(String name) throws RemoteException, InterruptedException {
-        IdempotentCreate.findOrCreate(
-                () -> client.find("/tags/" + name), () -> client.post("/tags", Map.of("name", name)));
+    private void ensureTag(Site site, String name) throws RemoteException, InterruptedException {
+        client(site)
+                .findOrCreate(
+                        () -> client(site).find("/tags/" + name),
+                        () -> client(site).post("/tags", Map.of("name", name)));
     }
 
-    private boolean tagExists(String name) throws RemoteException, InterruptedException {
-        return client.find("/tags/" + name).isPresent();
+    private boolean tagExists(Site site, String name) throws RemoteException, InterruptedException {
+        return client(site).find("/tags/" + name).isPresent();
     }
 
     private static Found toFound(Site site, Droplet droplet) {
@@ -200,6 +281,14 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
                 endpoint,
                 endpoint.isPresent() ? droplet.address("private") : Optional.empty(),
                 droplet.observedSettings(new DropletSettings(site.settings())));
+    }
+
+    private DigitalOceanClient client(Site site) {
+        return new DigitalOceanClient(environment, transport, pacing, site::say);
+    }
+
+    private Droplets droplets(Site site) {
+        return new Droplets(client(site));
     }
 
     private static LoginKey loginKey(Site site) {

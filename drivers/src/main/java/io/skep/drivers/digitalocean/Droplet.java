@@ -28,6 +28,11 @@ record Droplet(JsonNode json) {
         return status().equals("active");
     }
 
+    /** Returns whether an action is in progress, during which the API refuses others. */
+    boolean isLocked() {
+        return json.path("locked").asBoolean(false);
+    }
+
     List<String> tags() {
         return json.path("tags").valueStream().map(tag -> tag.asString("")).toList();
     }

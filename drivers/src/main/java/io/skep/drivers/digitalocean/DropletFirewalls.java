@@ -2,7 +2,6 @@ package io.skep.drivers.digitalocean;
 
 import io.skep.drivers.HostTag;
 import io.skep.drivers.digitalocean.DropletSettings.InboundRule;
-import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import java.util.List;
@@ -64,24 +63,30 @@ record DropletFirewalls(DigitalOceanClient client) {
     }
 
     private void createIfMissing(Map<String, Object> desired, String tag) throws RemoteException, InterruptedException {
-        IdempotentCreate.findOrCreate(
-                () -> find(tag), () -> client.post("/firewalls", desired).path("firewall"));
+        client.findOrCreate(() -> find(tag), () -> {
+            JsonNode created = client.post("/firewalls", desired).path("firewall");
+            // Until the firewall is listed, the next host or attempt would create it again.
+            return client.awaitVisible(() -> find(tag)).orElse(created);
+        });
     }
 
     /** Returns skep's firewall for a tag. Ignores firewalls that the user has attached to the same tag. */
     Optional<JsonNode> find(String tag) throws RemoteException, InterruptedException {
+        return findAll(tag).stream().findFirst();
+    }
+
+    private List<JsonNode> findAll(String tag) throws RemoteException, InterruptedException {
         return client.list("/firewalls", "firewalls").stream()
                 .filter(firewall -> firewall.path("name").asString("").startsWith(NAME_PREFIX))
                 .filter(firewall -> firewall.path("tags")
                         .valueStream()
                         .anyMatch(firewallTag -> firewallTag.asString("").equals(tag)))
-                .findFirst();
+                .toList();
     }
 
     void remove(String tag) throws RemoteException, InterruptedException {
-        Optional<JsonNode> existing = find(tag);
-        if (existing.isPresent()) {
-            client.delete("/firewalls/" + existing.get().path("id").asString(""));
+        for (JsonNode firewall : findAll(tag)) {
+            client.delete("/firewalls/" + firewall.path("id").asString(""));
         }
     }
 

@@ -9,6 +9,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ record DropletSettings(Entries entries) {
             tags        tags
             ssh-user    user
             """;
+
+    static final int MAX_USER_DATA_BYTES = 64 * 1024;
+    static final int MAX_TAG_LENGTH = 255;
 
     static final String DEFAULT_USER = "skep";
     private static final String DEFAULT_SIZE = "s-1vcpu-2gb";
@@ -59,6 +63,11 @@ record DropletSettings(Entries entries) {
                             new Type.Text(),
                             "A cloud-config or script for the first boot, in addition to skep's own."),
                     optional("tags", STRING_LIST, "Tags, in addition to skep's own.")
+                            .replacing(),
+                    optional(
+                                    "ssh_keys",
+                                    STRING_LIST,
+                                    "IDs or fingerprints of the account's SSH keys that may also log in as root.")
                             .replacing(),
                     required(
                             "ssh_from",
@@ -119,6 +128,16 @@ record DropletSettings(Entries entries) {
                 problems.add("open_ports: \"" + port
                         + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
+        }
+        for (String tag : Values.textsOf(settings, "tags")) {
+            if (!tag.matches("[A-Za-z0-9_:-]+") || tag.length() > MAX_TAG_LENGTH) {
+                problems.add("tags: \"" + tag + "\" is not a valid tag. Use at most " + MAX_TAG_LENGTH
+                        + " letters, digits, colons, dashes and underscores.");
+            }
+        }
+        if (Values.textOf(settings, "user_data").orElse("").getBytes(StandardCharsets.UTF_8).length
+                > MAX_USER_DATA_BYTES) {
+            problems.add("user_data is larger than the 64 KiB that DigitalOcean allows. Shorten it.");
         }
         return problems;
     }

@@ -1,25 +1,21 @@
 package io.skep.drivers.digitalocean;
 
-import io.skep.drivers.CloudInit;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.SshKey;
-import io.skep.plans.apply.Ownership;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
-import io.skep.plans.retry.RetryPolicy;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Finds, creates, starts, stops and deletes the Droplets of one account. */
-record Droplets(DigitalOceanClient client, RetryPolicy polling) {
+record Droplets(DigitalOceanClient client) {
 
     private static final String LIMIT_MESSAGE = "droplet limit";
 
@@ -49,10 +45,11 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
         return findByTag(DropletTags.of(tag)).stream().findFirst();
     }
 
-    /** Returns the Droplets with a tag, without checking for name conflicts. */
+    /** Returns the Droplets with a tag, oldest first, without checking for name conflicts. */
     List<Droplet> findByTag(String tagName) throws RemoteException, InterruptedException {
         return client.list("/droplets?tag_name=" + tagName, "droplets").stream()
                 .map(Droplet::new)
+                .sorted(Comparator.comparingLong(droplet -> Long.parseLong(droplet.id())))
                 .toList();
     }
 
@@ -67,33 +64,45 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
                 .toList();
     }
 
-    Droplet create(HostTag tag, DropletSettings settings, String authorizedKey)
+    /**
+     * Returns the host's Droplet, running, and creates it if there is none. If an earlier request whose response was lost
+     * turns out to have created one too, deletes the new one.
+     */
+    Droplet ensure(DropletRequest request, Optional<String> registeredKey)
             throws RemoteException, InterruptedException {
-        SshKey hostKey = SshKey.make(tag.name());
-        CloudInit cloudInit = new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey);
-        Ownership owner = tag.owner();
-        List<String> tags = new ArrayList<>(Values.textsOf(settings.entries(), "tags"));
-        tags.addAll(
-                List.of(DropletTags.of(owner), DropletTags.of(tag), DropletTags.hostKeyTag(tag, hostKey.publicLine())));
-        TreeMap<String, Object> request = new TreeMap<>(Map.of(
-                "name", nameOf(tag),
-                "region", settings.text("region", ""),
-                "size", settings.size(),
-                "image", settings.image(),
-                "tags", tags,
-                "user_data",
-                        settings.entries().get("user_data") instanceof Value.Nothing
-                                ? cloudInit.userData()
-                                : cloudInit.userData(settings.text("user_data", ""))));
-        Values.textOf(settings.entries(), "vpc").ifPresent(vpc -> request.put("vpc_uuid", vpc));
-        for (String name : List.of("ipv6", "backups", "monitoring")) {
-            settings.bool(name).ifPresent(enabled -> request.put(name, enabled));
+        HostTag tag = request.tag();
+        List<String> createdIds = new ArrayList<>();
+        Droplet droplet = client.findOrCreate(() -> find(tag), () -> {
+            Droplet created = create(request, registeredKey);
+            createdIds.add(created.id());
+            return created;
+        });
+        Droplet running = setPower(droplet.id(), Power.ON);
+        if (createdIds.isEmpty()) {
+            return running;
         }
+        Droplet oldest = client.awaitVisible(
+                        () -> findByTag(DropletTags.of(tag)).stream().findFirst())
+                .orElse(running);
+        if (oldest.id().equals(running.id())) {
+            return running;
+        }
+        client.progress()
+                .accept("Deleting Droplet " + running.id() + ", because an earlier request created " + oldest.id());
+        delete(running.id());
+        return setPower(oldest.id(), Power.ON);
+    }
+
+    private Droplet create(DropletRequest request, Optional<String> registeredKey)
+            throws RemoteException, InterruptedException {
+        DropletSettings settings = request.settings();
         try {
-            return new Droplet(client.post("/droplets", request).path("droplet"));
+            return new Droplet(
+                    client.post("/droplets", request.body(registeredKey)).path("droplet"));
         } catch (DigitalOceanApiException e) {
-            // DigitalOcean has no error code for an exceeded Droplet limit, so match the message.
-            if (e.apiMessage().contains(LIMIT_MESSAGE)) {
+            // DigitalOcean has no error codes for these refusals, so match the message.
+            String reason = e.apiMessage().toLowerCase(Locale.ROOT);
+            if (reason.contains(LIMIT_MESSAGE)) {
                 throw new CapacityException(new CapacityShortage(
                         settings.size(),
                         "this account",
@@ -102,49 +111,82 @@ record Droplets(DigitalOceanClient client, RetryPolicy polling) {
                         "Request a higher limit under Settings in the DigitalOcean control panel,"
                                 + " or destroy resources that you no longer need."));
             }
+            if (reason.contains("size is not available") || reason.contains("region is not available")) {
+                throw new CapacityException(new CapacityShortage(
+                        settings.size(),
+                        settings.text("region", ""),
+                        "not available",
+                        e.apiMessage(),
+                        "Choose another size or region, or try again later."));
+            }
+            if (reason.contains("invalid key identifiers")
+                    && registeredKey.filter(reason::contains).isPresent()) {
+                throw new RemoteException(
+                        "DigitalOcean does not know the SSH key that was just registered yet", true, e);
+            }
             throw e;
         }
     }
 
-    /** Waits until a Droplet is running and has a public address. Powers it on if it is off. */
-    Droplet ensureRunning(HostTag tag, String id) throws RemoteException, InterruptedException {
-        boolean started = false;
-        Backoff backoff = polling.start();
+    /** Puts a Droplet into a power state and waits until it gets there. A running Droplet has a public address. */
+    Droplet setPower(String id, Power desired) throws RemoteException, InterruptedException {
+        String action = switch (desired) {
+            case ON -> "power_on";
+            case OFF -> "shutdown";
+            case KILLED -> "power_off";
+            case SAVED -> throw new IllegalArgumentException("a Droplet cannot be suspended");
+        };
+        boolean on = desired == Power.ON;
+        boolean requested = false;
+        Backoff backoff = client.pacing().forOperation();
         do {
-            Droplet droplet = read(id);
-            if (droplet.isRunning() && droplet.address("public").isPresent()) {
+            Droplet droplet = client.awaitVisible(() -> read(id))
+                    .orElseThrow(() -> new RemoteException("DigitalOcean has no Droplet with the ID " + id, true));
+            boolean off = droplet.status().equals("off");
+            if (on
+                    ? droplet.isRunning() && droplet.address("public").isPresent()
+                    : off || droplet.status().equals("archive")) {
                 return droplet;
             }
-            if (droplet.status().equals("off") && !started) {
-                client.post("/droplets/" + id + "/actions", Map.of("type", "power_on"));
-                started = true;
+            if (!requested && !droplet.isLocked() && (on ? off : droplet.isRunning())) {
+                client.post("/droplets/" + id + "/actions", Map.of("type", action));
+                requested = true;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.stillOpen("The Droplet of host " + tag.name()
-                + " is not running yet. Run `skep apply` again to continue waiting");
+        throw RemoteException.stillOpen("Droplet " + id
+                + (desired == Power.OFF
+                        ? " did not shut down. To force it off, run `doctl compute droplet-action power-off " + id + "`"
+                        : " is not " + (on ? "running" : "off") + " yet. Run the command again to continue waiting"));
     }
 
-    /** Shuts a Droplet down gracefully and waits until it is off. */
-    void shutDown(HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
-        if (droplet.isRunning()) {
-            client.post("/droplets/" + droplet.id() + "/actions", Map.of("type", "shutdown"));
-        }
-        if (!polling.await(() -> !read(droplet.id()).isRunning())) {
-            throw RemoteException.stillOpen("The Droplet of host " + tag.name()
-                    + " did not shut down. To force it off, run `doctl compute droplet-action power-off " + droplet.id()
-                    + "`");
-        }
+    Optional<Droplet> read(String id) throws RemoteException, InterruptedException {
+        return client.find("/droplets/" + id).map(response -> new Droplet(response.path("droplet")));
     }
 
-    private Droplet read(String id) throws RemoteException, InterruptedException {
-        return new Droplet(client.get("/droplets/" + id).path("droplet"));
+    /** Deletes a Droplet and waits until it is gone. */
+    void delete(String id) throws RemoteException, InterruptedException {
+        boolean requested = false;
+        Backoff backoff = client.pacing().forOperation();
+        do {
+            requested = requested || requestDeletion(id);
+            if (read(id).isEmpty() && requested) {
+                return;
+            }
+        } while (backoff.awaitNext());
+        throw RemoteException.stillOpen(
+                "Droplet " + id + " is still being deleted. Run the command again to continue waiting");
     }
 
-    void delete(HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
-        client.delete("/droplets/" + droplet.id());
-        if (!polling.await(() -> client.find("/droplets/" + droplet.id()).isEmpty())) {
-            throw RemoteException.stillOpen("The Droplet of host " + tag.name()
-                    + " is still being deleted. Run the command again to continue waiting");
+    /** Returns false if another action, such as the Droplet's creation, must finish first. */
+    private boolean requestDeletion(String id) throws RemoteException, InterruptedException {
+        try {
+            client.delete("/droplets/" + id);
+            return true;
+        } catch (DigitalOceanApiException e) {
+            if (e.status() == 422 && e.apiMessage().contains("pending event")) {
+                return false;
+            }
+            throw e;
         }
     }
 }

@@ -3,11 +3,20 @@ package io.skep.drivers.digitalocean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.ExternalHosts;
+import io.skep.drivers.ExternalHosts.ExternalHost;
+import io.skep.drivers.ExternalHosts.Status;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.PowerControl.Power;
+import io.skep.drivers.Site;
+import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.CapacityException;
@@ -20,7 +29,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,7 +63,12 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     private Driver driver(HttpTransport transport) {
-        return new DigitalOceanDriver(cloud.environment(), transport, Duration.ZERO);
+        return new DigitalOceanDriver(cloud.environment(), transport, cloud.faults.time, cloud.faults.time);
+    }
+
+    @Override
+    protected Optional<CloudFaults> faults() {
+        return Optional.of(cloud.faults);
     }
 
     @Override
@@ -128,7 +143,8 @@ class DigitalOceanDriverTest extends PoweredContract {
         Found host = create(Map.of("open_ports", Values.texts(List.of("53/udp"))));
 
         assertThat(cloud.requestLines.stream().filter(line -> line.startsWith("POST")))
-                .containsExactly("POST tags", "POST firewalls", "POST tags", "POST firewalls", "POST droplets");
+                .containsExactly(
+                        "POST tags", "POST firewalls", "POST tags", "POST firewalls", "POST ssh_keys", "POST droplets");
         assertThat(inboundRules())
                 .containsExactlyInAnyOrder(
                         "22/tcp [198.51.100.7/32]",
@@ -235,7 +251,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     void reports_an_invalid_token_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("DIGITALOCEAN_TOKEN", "wrong-word");
-        Driver driver = new DigitalOceanDriver(environment, realTransport, Duration.ZERO);
+        Driver driver = new DigitalOceanDriver(environment, realTransport, cloud.faults.time, cloud.faults.time);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("rejected DIGITALOCEAN_TOKEN")
@@ -255,5 +271,177 @@ class DigitalOceanDriverTest extends PoweredContract {
     @Test
     void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("digitalocean", folder, cloud.environment()).run(text -> text, this::objects);
+    }
+
+    @Test
+    void registers_the_login_key_so_that_root_gets_no_password() throws Exception {
+        create(Map.of("user", Values.text("root")));
+
+        assertThat(cloud.createRequests
+                        .getFirst()
+                        .path("ssh_keys")
+                        .valueStream()
+                        .map(JsonNode::asString))
+                .containsExactly(String.valueOf(cloud.all("ssh_keys").getFirst().get("fingerprint")));
+    }
+
+    @Test
+    void clears_the_root_password_if_the_token_may_not_register_keys() throws Exception {
+        cloud.forbidden.add("ssh_keys");
+        assertThatThrownBy(() -> create(Map.of("user", Values.text("root")))).hasMessageContaining("expired password");
+
+        assertThat(create(Map.of()).ready()).isTrue();
+
+        assertThat(cloud.createRequests.getFirst().path("user_data").asString()).contains("usermod -p '*' root");
+        driver().destroy(sites().site(settings()), sites().tag("alpha"));
+        assertThat(objects()).isZero();
+    }
+
+    @Test
+    void adds_keys_of_the_account_and_leaves_them_there() throws Exception {
+        String keyId = cloud.addExternalMachine("old", "192.0.2.9").keyId();
+        create(Map.of("ssh_keys", Values.texts(List.of(keyId))));
+        driver().destroy(sites().site(settings()), sites().tag("alpha"));
+
+        assertThat(cloud.createRequests.getFirst().path("ssh_keys").path(1).asString())
+                .isEqualTo(keyId);
+        assertThat(cloud.externalObjects()).isEqualTo(2);
+    }
+
+    @Test
+    void deletes_its_duplicate_of_a_droplet_that_appears_late() throws Exception {
+        create(Map.of());
+        cloud.objects.keySet().removeIf(path -> path.startsWith("droplets/"));
+        cloud.faults.lagReads(100);
+        cloud.dropResponseTo = "POST droplets";
+        assertThatThrownBy(() -> create(Map.of())).hasMessageContaining("did not respond");
+        String first = String.valueOf(cloud.all("droplets").getFirst().get("id"));
+        cloud.object("droplets/" + first).put("status", "active");
+        Driver driver = driver(request -> {
+            if (request.method().equals("POST")) {
+                cloud.faults.clear();
+            }
+            return realTransport.send(request);
+        });
+
+        assertThat(driver.create(sites().site(settings()), sites().tag("alpha")).id())
+                .isEqualTo(first);
+        assertThat(cloud.createRequests).hasSize(3);
+        assertThat(cloud.all("droplets")).hasSize(1);
+    }
+
+    @Test
+    void waits_for_a_pending_action_before_it_deletes() throws Exception {
+        cloud.object("droplets/" + create(Map.of()).id()).putAll(Map.of("status", "new", "locked", true));
+        driver().destroy(sites().site(settings()), sites().tag("alpha"));
+        assertThat(objects()).isZero();
+    }
+
+    @Test
+    void refuses_tags_and_user_data_beyond_the_limits() {
+        assertThat(DropletSettings.validate(Entries.NONE
+                        .with("tags", Values.texts(List.of("env:prod", "a b", "x".repeat(256))))
+                        .with("user_data", Values.text("ü".repeat(33_000)))))
+                .hasSize(3);
+        assertThatThrownBy(() -> create(Map.of("user_data", Values.text("x".repeat(65_500)))))
+                .hasMessageContaining("64 KiB");
+        assertThatThrownBy(() -> driver().create(sites().site(settings()), sites().tag("x".repeat(130))))
+                .hasMessageContaining("255 characters");
+        assertThat(cloud.createRequests).isEmpty();
+    }
+
+    private CloudAccount check(Map<String, Value> overrides) throws Exception {
+        TreeMap<String, Value> merged = new TreeMap<>(Map.of(
+                "region",
+                Values.text("fra1"),
+                "size",
+                Values.text("s-1vcpu-2gb"),
+                "image",
+                Values.text("debian-13-x64")));
+        merged.putAll(overrides);
+        return driver().checkAccount(sites().site(merged)).orElseThrow();
+    }
+
+    @Test
+    void is_unavailable_for_the_account_check_without_a_token() {
+        Map<String, String> environment = new HashMap<>(cloud.environment());
+        environment.remove("DIGITALOCEAN_TOKEN");
+        assertThatThrownBy(() ->
+                        ((ExternalHosts) driver()).withEnvironment(environment).checkAccount(sites().site(Map.of())))
+                .isInstanceOf(DriverUnavailableException.class)
+                .hasMessageContaining("DIGITALOCEAN_TOKEN");
+        assertThat(cloud.requestLines).isEmpty();
+    }
+
+    @Test
+    void names_the_billed_team_without_writing() throws Exception {
+        CloudAccount expected = new CloudAccount("DigitalOcean team \"Ops\" (ops@example.com)", List.of());
+        assertThat(check(Map.of())).isEqualTo(expected);
+        assertThat(driver().checkAccount(sites().site(Map.of()))).contains(expected);
+        assertThat(cloud.requestLines).allMatch(line -> line.startsWith("GET"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "region, fra2, Did you mean \"fra1\"",
+        "region, nyc2, is not available",
+        "size, s-1vcpu-2g, Did you mean \"s-1vcpu-2gb\"",
+        "image, debian13-x64, Did you mean \"debian-13-x64\"",
+        "image, 4242, needs a disk of 80 GB",
+        "vpc, vpc-1, is in nyc3",
+        "vpc, no such, doctl vpcs list"
+    })
+    void refuses_a_setting_that_the_account_does_not_offer(String setting, String value, String message) {
+        assertThatThrownBy(() -> check(Map.of(setting, Values.text(value))))
+                .isInstanceOf(UserError.class)
+                .hasMessageContainingAll(setting, message);
+    }
+
+    @Test
+    void refuses_a_size_or_image_of_another_region_a_locked_account_and_an_expired_token() {
+        Value large = Values.text("s-2vcpu-4gb");
+        assertThatThrownBy(() -> check(Map.of("size", large, "region", Values.text("nyc3"))))
+                .hasMessageContaining("its regions: fra1");
+        assertThatThrownBy(() -> check(Map.of("size", large, "image", Values.text("4242"))))
+                .hasMessageContaining("its regions: nyc3");
+        cloud.catalog.put("account", Map.of("status", "locked"));
+        assertThatThrownBy(() -> check(Map.of())).hasMessageContaining("locked");
+        cloud.faults.expireTokenAfter(0);
+        assertThatThrownBy(() -> check(Map.of()))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("DIGITALOCEAN_TOKEN");
+    }
+
+    @Test
+    void only_warns_about_reads_that_the_token_does_not_allow() throws Exception {
+        cloud.forbidden.addAll(List.of("account", "regions", "sizes", "images", "vpcs", "ssh_keys"));
+        assertThat(check(Map.of("vpc", Values.text("vpc-1"))).warnings())
+                .hasSize(6)
+                .allMatch(warning -> warning.contains(":read"));
+    }
+
+    @Test
+    void manages_a_machine_that_docker_machine_created() throws Exception {
+        FakeDigitalOcean.ExternalIds ids = cloud.addExternalMachine("old", "192.0.2.9");
+        ExternalHosts hosts =
+                (ExternalHosts) new DigitalOceanDriver(Map.of(), realTransport, cloud.faults.time, cloud.faults.time)
+                        .withEnvironment(cloud.environment());
+        Site site = sites().site(Map.of());
+        assertThat(hosts.findExternal(site, ids.dropletId()).flatMap(ExternalHost::publicAddress))
+                .contains("192.0.2.9");
+        for (Power power : List.of(Power.OFF, Power.ON, Power.KILLED)) {
+            hosts.setExternalPower(site, ids.dropletId(), power);
+            assertThat(hosts.findExternal(site, ids.dropletId()))
+                    .map(ExternalHost::status)
+                    .contains(power == Power.ON ? Status.RUNNING : Status.STOPPED);
+        }
+        assertThatThrownBy(() -> hosts.destroyExternal(site, "", Optional.empty()))
+                .isInstanceOf(UserError.class);
+
+        hosts.destroyExternal(site, ids.dropletId(), Optional.of(ids.keyId()));
+        hosts.destroyExternal(site, ids.dropletId(), Optional.of(ids.keyId()));
+
+        assertThat(hosts.findExternal(site, ids.dropletId())).isEmpty();
+        assertThat(cloud.externalObjects()).isZero();
     }
 }

@@ -2,6 +2,7 @@ package io.skep.drivers.digitalocean;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.contract.MockCloud;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,11 +10,14 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -23,26 +27,30 @@ import tools.jackson.databind.json.JsonMapper;
  * An in-process HTTP mock of DigitalOcean that follows the published OpenAPI specification and rejects anything outside
  * it.
  */
-final class FakeDigitalOcean implements AutoCloseable {
+public final class FakeDigitalOcean implements MockCloud {
 
-    static final String TOKEN = "dop_v1_secret";
+    public static final String TOKEN = "dop_v1_secret";
     private static final JsonMapper JSON = new JsonMapper();
     private static final Map<String, Set<String>> ALLOWED_FIELDS = Map.of(
-            "tag", Set.of("name"),
-            "firewall", Set.of("name", "tags", "droplet_ids", "inbound_rules", "outbound_rules"),
+            "tag",
+            Set.of("name"),
+            "ssh_key",
+            Set.of("name", "public_key"),
+            "firewall",
+            Set.of("name", "tags", "droplet_ids", "inbound_rules", "outbound_rules"),
             "droplet",
-                    Set.of(
-                            "name",
-                            "region",
-                            "size",
-                            "image",
-                            "ssh_keys",
-                            "backups",
-                            "ipv6",
-                            "monitoring",
-                            "tags",
-                            "user_data",
-                            "vpc_uuid"));
+            Set.of(
+                    "name",
+                    "region",
+                    "size",
+                    "image",
+                    "ssh_keys",
+                    "backups",
+                    "ipv6",
+                    "monitoring",
+                    "tags",
+                    "user_data",
+                    "vpc_uuid"));
 
     @SuppressWarnings("serial") // never serialized
     private static final class ApiError extends RuntimeException {
@@ -68,14 +76,76 @@ final class FakeDigitalOcean implements AutoCloseable {
     int dropletLimit = 10;
     private int lastId;
 
-    FakeDigitalOcean() throws IOException {
+    final FakeDigitalOceanFaults faults = new FakeDigitalOceanFaults();
+    /** The collections for which the token has no scope. */
+    final Set<String> forbidden = new HashSet<>();
+    /** The read-only resources by path. */
+    final Map<String, Map<String, Object>> catalog = new TreeMap<>(Map.of(
+            "account", Map.of("email", "ops@example.com", "status", "active", "team", Map.of("name", "Ops")),
+            "regions/fra1", Map.of("slug", "fra1", "available", true),
+            "regions/nyc3", Map.of("slug", "nyc3", "available", true),
+            "regions/nyc2", Map.of("slug", "nyc2", "available", false),
+            "sizes/s-1vcpu-2gb", Map.of("slug", "s-1vcpu-2gb", "disk", 50, "regions", List.of("fra1", "nyc3")),
+            "sizes/s-2vcpu-4gb", Map.of("slug", "s-2vcpu-4gb", "disk", 80, "regions", List.of("fra1")),
+            "images/debian-13-x64", Map.of("slug", "debian-13-x64", "regions", List.of("fra1", "nyc3")),
+            "images/4242", Map.of("min_disk_size", 80, "regions", List.of("nyc3")),
+            "vpcs/vpc-1", Map.of("region", "nyc3")));
+
+    private final Set<String> externalPaths = new HashSet<>();
+    /** The names of the Droplets that run as guests, by path. */
+    private final Map<String, String> guestNames = new ConcurrentHashMap<>();
+
+    private volatile Optional<Guests> guests = Optional.empty();
+
+    /** The {@code DropletID} and {@code SSHKeyID} of a machine that Docker Machine created. */
+    public record ExternalIds(String dropletId, String keyId) {}
+
+    public FakeDigitalOcean() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/v2/", this::serve);
         server.start();
     }
 
-    Map<String, String> environment() {
+    @Override
+    public synchronized int objects() {
+        return (int) objects.keySet().stream()
+                .filter(path -> !externalPaths.contains(path))
+                .count();
+    }
+
+    @Override
+    public void runMachinesOn(Guests runner) {
+        guests = Optional.of(runner);
+    }
+
+    /** Adds a running Droplet without tags and its SSH key, as Docker Machine creates them. */
+    public synchronized ExternalIds addExternalMachine(String name, String publicAddress) {
+        int id = ++lastId;
+        int keyId = ++lastId;
+        objects.put(
+                "droplets/" + id,
+                new TreeMap<>(Map.of(
+                        "id",
+                        id,
+                        "name",
+                        name,
+                        "status",
+                        "active",
+                        "networks",
+                        networks(publicAddress, "10.110.0." + id))));
+        objects.put("ssh_keys/" + keyId, new TreeMap<>(Map.of("id", keyId, "name", name)));
+        externalPaths.addAll(List.of("droplets/" + id, "ssh_keys/" + keyId));
+        return new ExternalIds("" + id, "" + keyId);
+    }
+
+    /** Returns the number of Droplets and keys from {@link #addExternalMachine} that still exist. */
+    public synchronized int externalObjects() {
+        return objects.size() - objects();
+    }
+
+    @Override
+    public Map<String, String> environment() {
         return Map.of(
                 "DIGITALOCEAN_TOKEN",
                 TOKEN,
@@ -84,7 +154,7 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     List<Map<String, Object>> all(String kind) {
-        return objects.entrySet().stream()
+        return Stream.concat(objects.entrySet().stream(), catalog.entrySet().stream())
                 .filter(entry -> entry.getKey().startsWith(kind + "/"))
                 .map(Map.Entry::getValue)
                 .toList();
@@ -92,25 +162,44 @@ final class FakeDigitalOcean implements AutoCloseable {
 
     private void serve(HttpExchange exchange) throws IOException {
         byte[] content = exchange.getRequestBody().readAllBytes();
-        String path = exchange.getRequestURI().getPath().substring("/v2/".length());
+        String path =
+                exchange.getRequestURI().getPath().substring("/v2/".length()).replace("account/keys", "ssh_keys");
         String line = exchange.getRequestMethod() + " " + path.replaceAll("/.*", "");
         int status;
         Object response;
+        boolean lost = false;
+        JsonNode request = content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content);
         try {
-            if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))
+                    || faults.rejectsToken()) {
                 throw new ApiError(401, "unauthorized", "Unable to authenticate you");
             }
+            if (faults.rejectsRate()) {
+                exchange.getResponseHeaders().add("retry-after", "" + FakeDigitalOceanFaults.RETRY_AFTER.toSeconds());
+                throw new ApiError(429, "too_many_requests", "API Rate limit exceeded.");
+            }
+            String createdPath;
             synchronized (this) {
                 requestLines.add(line);
-                response =
-                        handle(exchange, path, content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content));
+                if (forbidden.contains(path.replaceAll("/.*", ""))) {
+                    throw new ApiError(403, "forbidden", "You are not authorized to perform this operation");
+                }
+                response = JSON.valueToTree(handle(exchange, path, request));
+                createdPath = "droplets/" + lastId;
             }
+            if (line.equals("POST droplets") && path.equals("droplets")) {
+                guests.ifPresent(runner -> boot(runner, createdPath, request));
+            } else if (line.equals("DELETE droplets")) {
+                Optional.ofNullable(guestNames.remove(path))
+                        .ifPresent(name -> guests.orElseThrow().remove(name));
+            }
+            lost = !line.startsWith("GET") && faults.losesResponse();
             status = exchange.getRequestMethod().equals("DELETE") ? 204 : 200;
         } catch (ApiError e) {
             status = e.status;
             response = Map.of("id", e.id, "message", String.valueOf(e.getMessage()));
         }
-        if (line.equals(dropResponseTo)) {
+        if (lost || line.equals(dropResponseTo)) {
             dropResponseTo = "";
             exchange.close();
             return;
@@ -121,11 +210,21 @@ final class FakeDigitalOcean implements AutoCloseable {
         exchange.close();
     }
 
+    private void boot(Guests runner, String path, JsonNode request) {
+        String name = request.path("name").asString();
+        Guests.Addresses addresses =
+                runner.boot(name, request.path("user_data").asString("").getBytes(StandardCharsets.UTF_8));
+        guestNames.put(path, name);
+        synchronized (this) {
+            object(path).put("networks", networks(addresses.publicAddress(), addresses.privateAddress()));
+        }
+    }
+
     private Object handle(HttpExchange exchange, String path, JsonNode body) {
         String collection = path.replaceAll("/.*", "");
         String kind = collection.replaceAll("s$", "");
         return switch (exchange.getRequestMethod() + (path.contains("/") ? " one" : "")) {
-            case "GET" -> page(collection, query(exchange));
+            case "GET" -> path.equals("account") ? Map.of(kind, object(path)) : page(collection, query(exchange));
             case "GET one" -> Map.of(kind, read(path));
             case "POST" -> Map.of(kind, create(collection, kind, body));
             case "POST one" -> runAction(path.replace("/actions", ""), body);
@@ -144,20 +243,27 @@ final class FakeDigitalOcean implements AutoCloseable {
         return query;
     }
 
-    /** Returns one page of a list. Pages hold two items, whatever size was requested. */
+    /** Returns one page of a list. Pages hold at most two items, whatever size was requested. */
     private Object page(String collection, Map<String, String> query) {
         if (query.containsKey("name") && query.containsKey("tag_name")) {
             throw new ApiError(422, "unprocessable_entity", "name cannot be combined with tag_name");
         }
-        List<Map<String, Object>> matches = all(collection).stream()
+        List<Map<String, Object>> existing = all(collection).stream()
                 .filter(each -> query.getOrDefault("name", text(each, "name")).equalsIgnoreCase(text(each, "name")))
                 .filter(each -> !query.containsKey("tag_name") || tags(each).contains(query.get("tag_name")))
                 .toList();
         int page = Integer.parseInt(query.getOrDefault("page", "1"));
-        boolean hasMore = matches.size() > page * 2;
+        List<Map<String, Object>> matches = existing.stream()
+                .filter(each -> !faults.isHidden(collection + "/" + each.get("id")))
+                .toList();
+        int size = faults.pageSize;
+        boolean hasMore = matches.size() > page * size;
+        if (!hasMore) {
+            existing.forEach(each -> faults.countRead(collection + "/" + each.get("id")));
+        }
         return Map.of(
                 collection,
-                matches.stream().skip(page * 2L - 2).limit(2).toList(),
+                matches.stream().skip((page - 1L) * size).limit(size).toList(),
                 "links",
                 hasMore ? Map.of("pages", Map.of("next", "http://next")) : Map.of(),
                 "meta",
@@ -165,7 +271,7 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     Map<String, Object> object(String path) {
-        Map<String, Object> object = objects.get(path);
+        Map<String, Object> object = objects.getOrDefault(path, catalog.get(path));
         if (object == null) {
             throw new ApiError(404, "not_found", "The resource you requested could not be found.");
         }
@@ -173,11 +279,17 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     /** Returns a resource. A new Droplet becomes active only after it has been read once. */
-    private Map<String, Object> read(String path) {
+    private Map<String, Object> read(String requested) {
+        String path = findKey(requested.replace("ssh_keys/", "")).orElse(requested);
+        if (faults.isHidden(path)) {
+            faults.countRead(path);
+            throw new ApiError(404, "not_found", "The resource you requested could not be found.");
+        }
         Map<String, Object> object = object(path);
         Map<String, Object> snapshot = new TreeMap<>(object);
         if (text(object, "status").equals("new")) {
             object.put("status", "active");
+            object.put("locked", false);
         }
         return snapshot;
     }
@@ -192,7 +304,13 @@ final class FakeDigitalOcean implements AutoCloseable {
             initDroplet(resource, body, id);
         } else if (kind.equals("firewall")) {
             requireTags(body);
+        } else if (kind.equals("ssh_key")) {
+            resource.put("fingerprint", DropletLoginKeys.fingerprint(text(resource, "public_key")));
+            if (findKey(text(resource, "fingerprint")).isPresent()) {
+                throw new ApiError(422, "unprocessable_entity", "SSH Key is already in use on your account");
+            }
         }
+        faults.created(collection + "/" + id);
         resource.putIfAbsent("id", id);
         objects.put(collection + "/" + id, resource);
         return resource;
@@ -200,7 +318,24 @@ final class FakeDigitalOcean implements AutoCloseable {
 
     private void initDroplet(Map<String, Object> resource, JsonNode body, String id) {
         createRequests.add(body);
-        if (all("droplets").size() >= dropletLimit) {
+        if (body.path("user_data").asString("").getBytes(StandardCharsets.UTF_8).length > 64 * 1024) {
+            throw new ApiError(422, "unprocessable_entity", "User data is too large");
+        }
+        for (JsonNode key : body.path("ssh_keys")) {
+            String path =
+                    key.isNumber() ? "ssh_keys/" + key : findKey(key.asString()).orElse("");
+            if (!objects.containsKey(path) || faults.isHidden(path)) {
+                faults.countRead(path);
+                throw new ApiError(
+                        422,
+                        "unprocessable_entity",
+                        key.asString() + " are invalid key identifiers for Droplet creation.");
+            }
+        }
+        if (faults.noCapacity) {
+            throw new ApiError(422, "unprocessable_entity", "Size is not available in this region.");
+        }
+        if (faults.noQuota || all("droplets").size() >= dropletLimit) {
             throw new ApiError(
                     422, "unprocessable_entity", "creating this/these droplet(s) will exceed your droplet limit");
         }
@@ -208,12 +343,28 @@ final class FakeDigitalOcean implements AutoCloseable {
         resource.remove("user_data");
         resource.put("id", Integer.valueOf(id));
         resource.put("status", "new");
+        resource.put("locked", true);
         resource.put("region", Map.of("slug", text(resource, "region")));
         resource.put("size_slug", text(resource, "size"));
         resource.put("image", Map.of("id", 77, "slug", text(resource, "image")));
-        resource.put(
-                "networks",
-                Map.of("v4", List.of(network("private", "10.110.0." + id), network("public", "203.0.113." + id))));
+        resource.put("networks", networks("203.0.113." + id, "10.110.0." + id));
+    }
+
+    private Optional<String> findKey(String fingerprint) {
+        return all("ssh_keys").stream()
+                .filter(key -> text(key, "fingerprint").equals(fingerprint))
+                .map(key -> "ssh_keys/" + key.get("id"))
+                .findFirst();
+    }
+
+    private static Map<String, Object> networks(String publicAddress, String privateAddress) {
+        return Map.of("v4", List.of(network("private", privateAddress), network("public", publicAddress)));
+    }
+
+    private void requireUnlocked(String path) {
+        if (text(object(path), "locked").equals("true")) {
+            throw new ApiError(422, "unprocessable_entity", "Droplet already has a pending event.");
+        }
     }
 
     private static Map<String, String> network(String type, String address) {
@@ -221,12 +372,21 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     private Object runAction(String path, JsonNode action) {
+        requireUnlocked(path);
         String status = text(object(path), "status");
-        if (!Set.of("power_on off", "shutdown active")
+        if (!Set.of("power_on off", "shutdown active", "power_off active")
                 .contains(action.path("type").asString("") + " " + status)) {
             throw new ApiError(422, "unprocessable_entity", "Droplet cannot do that now");
         }
         object(path).put("status", status.equals("off") ? "active" : "off");
+        if (status.equals("off") && faults.newAddressOnStart) {
+            object(path)
+                    .put(
+                            "networks",
+                            networks(
+                                    "198.51.100." + ++lastId,
+                                    "10.110.0." + object(path).get("id")));
+        }
         return Map.of("action", Map.of("status", "in-progress"));
     }
 
@@ -239,7 +399,7 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     private Object delete(String path) {
-        object(path);
+        requireUnlocked(path);
         objects.remove(path);
         return Map.of();
     }

@@ -1,0 +1,71 @@
+package io.skep.drivers.digitalocean;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.remote.RemoteException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Registers a topology's login key with the account, under the name of the topology's tag. DigitalOcean gives a Droplet
+ * that is created without a registered key a root password, which it emails and which must be changed at first login.
+ */
+record DropletLoginKeys(DigitalOceanClient client) {
+
+    private static final String PATH = "/account/keys";
+
+    /** Registers the key and returns its fingerprint, or empty if the token may not register keys. */
+    Optional<String> register(Ownership owner, String publicKey) throws RemoteException, InterruptedException {
+        String fingerprint = fingerprint(publicKey);
+        try {
+            client.findOrCreate(
+                    () -> client.find(PATH + "/" + fingerprint),
+                    () -> client.post(PATH, Map.of("name", DropletTags.of(owner), "public_key", publicKey)));
+        } catch (DigitalOceanApiException e) {
+            if (e.status() == 403) {
+                return Optional.empty();
+            }
+            if (!e.apiMessage().contains("already in use")) {
+                throw e;
+            }
+        }
+        return Optional.of(fingerprint);
+    }
+
+    /** Deletes the topology's keys. Finds them by name, because the key file may be lost. */
+    void remove(Ownership owner) throws RemoteException, InterruptedException {
+        String name = DropletTags.of(owner);
+        try {
+            for (JsonNode key : client.list(PATH, "ssh_keys")) {
+                if (key.path("name").asString("").equals(name)) {
+                    delete(key.path("id").asString(""));
+                }
+            }
+        } catch (DigitalOceanApiException e) {
+            if (e.status() != 403) {
+                throw e;
+            }
+            client.progress()
+                    .accept("The token may not delete SSH keys. If the account has one named " + name + ", delete it.");
+        }
+    }
+
+    void delete(String id) throws RemoteException, InterruptedException {
+        client.delete(PATH + "/" + id);
+    }
+
+    /** Returns the MD5 fingerprint, by which DigitalOcean identifies a key. */
+    static String fingerprint(String publicKey) {
+        try {
+            byte[] blob = Base64.getDecoder().decode(publicKey.split(" ", 3)[1]);
+            return HexFormat.ofDelimiter(":")
+                    .formatHex(MessageDigest.getInstance("MD5").digest(blob));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support MD5", e);
+        }
+    }
+}
