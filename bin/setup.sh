@@ -121,7 +121,7 @@ ready_virtual_machines() {
 # --- Docker Engine ---
 
 engine_answers() {
-    command -v docker >/dev/null 2>&1 && timeout 20 docker version --format '{{.Server.Version}}' >/dev/null 2>&1
+    command -v docker >/dev/null 2>&1 && $(command -v timeout >/dev/null 2>&1 && echo timeout 20) docker version --format '{{.Server.Version}}' >/dev/null 2>&1
 }
 
 # Makes sure that a Docker Engine answers: any reachable one will do, else one is installed and started here.

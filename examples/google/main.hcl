@@ -51,7 +51,15 @@ host "worker" {
 
 swarm {}
 
-network "front" {}
+# Google's networks have an MTU of 1460, and overlay networks assume 1500.
+network "front" {
+  mtu = 1460
+}
+
+network "mesh" {
+  ingress = true
+  mtu     = 1460
+}
 
 service "web" {
   image    = "nginx:1.27"

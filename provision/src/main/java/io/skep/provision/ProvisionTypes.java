@@ -10,6 +10,8 @@ import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
+import io.skep.provision.engine.rules.CloudMtuWarning;
+import io.skep.provision.engine.rules.DataRootWarning;
 import io.skep.provision.engine.rules.EngineRestartWarnings;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.tls.AuthorityType;
@@ -50,7 +52,9 @@ public final class ProvisionTypes {
                 new TlsRestartWarning(),
                 new EngineRestartWarnings(),
                 new BundledImagesRule(),
-                new ManagerProxyWarning());
+                new ManagerProxyWarning(),
+                new DataRootWarning(),
+                new CloudMtuWarning());
     }
 
     /**

@@ -14,9 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Runs the local VBoxManage executable, given as a name on the PATH or as a file path. */
-record VBoxProcess(String program) implements VBoxManage {
+record VBoxProcess(String program, String architecture) implements VBoxManage {
 
     private static final RetryPolicy RETRIES = RetryPolicy.ofAttempts(10, Duration.ofMillis(300));
+
+    VBoxProcess(String program) {
+        this(program, System.getProperty("os.arch"));
+    }
 
     /**
      * Runs the command and retries on lock conflicts. Even reading a machine opens a session on it, so concurrent calls
@@ -59,6 +63,10 @@ record VBoxProcess(String program) implements VBoxManage {
 
     @Override
     public Optional<String> unavailableReason() throws RemoteException, InterruptedException {
+        if (!Set.of("amd64", "x86_64").contains(architecture)) {
+            return Optional.of("The virtualbox driver creates x86-64 machines, which VirtualBox cannot run on "
+                    + architecture + ". Use the qemu driver, which emulates them, or a cloud driver.");
+        }
         // Oracle's and Debian's packages both warn about a missing kernel driver on every command, in different words.
         CommandResult output = run(VBoxCommands.version());
         if (!(output.stdout() + output.stderr()).contains("vboxdrv")) {

@@ -2,6 +2,7 @@ package io.skep.provision.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Checks the file system that holds an engine's data root. Has no side effects. */
@@ -36,6 +37,7 @@ final class DiskChecks {
                     "only " + inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
                     "Free up space (for example with `docker system prune`), or move data_root"));
         }
+        checkImageSpace(host, inspection.disk()).filter(Finding::fatal).ifPresent(findings::add);
         String type = inspection.disk().type();
         if (NETWORK_FILE_SYSTEMS.contains(type)) {
             findings.add(unsupportedFileSystem(host, type, "Set data_root to a directory on a local disk"));
@@ -58,6 +60,7 @@ final class DiskChecks {
                     "Images and logs will soon fill the disk. Free up space, or move data_root"));
         }
         EngineDisk disk = inspection.disk();
+        checkImageSpace(host, disk).filter(finding -> !finding.fatal()).ifPresent(findings::add);
         if (disk.totalInodes() > 0 && disk.freeInodes() >= 0 && disk.freeInodes() < LOW_FREE_INODES) {
             findings.add(
                     new Finding(
@@ -68,6 +71,20 @@ final class DiskChecks {
                             "Every file in an image uses an inode. Use a file system that allocates inodes dynamically, such as XFS"));
         }
         return findings;
+    }
+
+    private static Optional<Finding> checkImageSpace(String host, EngineDisk disk) {
+        long free = disk.imageFreeKilobytes();
+        return free < 0 || free >= LOW_FREE_KILOBYTES
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                free < MIN_FREE_KILOBYTES,
+                                "disk",
+                                host,
+                                "only " + free / 1024 + " MB of disk space is free in " + disk.imageDirectory()
+                                        + ", which holds the images",
+                                "Free up space, or set root in /etc/containerd/config.toml. data_root does not move this directory"));
     }
 
     private static Finding unsupportedFileSystem(String host, String type, String remedy) {

@@ -122,7 +122,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                     "mtu",
                     "",
                     "the hosts' interfaces have different MTUs: " + mtus,
-                    "Large packets between the hosts are dropped. Set mtu = " + (mtus.first() - 50)
+                    "Large packets between the hosts are dropped. Set mtu = " + mtus.first()
                             + " on overlay networks, or use the same MTU on all hosts"));
         }
         return findings;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param swarmState the engine's local swarm state, one of {@code inactive pending active error locked}
  * @param swarmError the swarm error that the engine reports, if any
  * @param advertiseAddress the address that the node advertises; empty if the host is not a swarm node
- * @param mtu the MTU of the interface with the default route
+ * @param mtu the MTU of the interface with the advertised address, or else the one with the default route
  * @param missingModules the kernel modules that a swarm needs and the host does not have
  * @param resolvesRegistry whether the host can resolve the default registry's name
  * @param routes the networks that the host has routes to, such as {@code 10.0.0.0/24}
@@ -96,7 +96,9 @@ public record HostInspection(
                 new EngineDisk(
                         firstValue(lines, "type"),
                         parseNumber(firstValue(lines, "inodes"), -1),
-                        parseNumber(firstValue(lines, "all_inodes"), 0)));
+                        parseNumber(firstValue(lines, "all_inodes"), 0),
+                        firstValue(lines, "images"),
+                        parseNumber(firstValue(lines, "images_disk"), -1)));
     }
 
     private static String firstValue(Map<String, List<String>> lines, String key) {

@@ -23,6 +23,7 @@ public final class HostInspector {
     /** The swarm error comes last because it can span several lines. */
     private static final String INFO_FORMAT = """
             root {{.DockerRootDir}}
+            store {{.DriverStatus}}
             engine {{.ServerVersion}}
             node {{.Swarm.NodeAddr}}
             swarm {{.Swarm.LocalNodeState}} {{.Swarm.Error}}""";
@@ -31,7 +32,7 @@ public final class HostInspector {
             echo "clock $(date +%%s%%3N)"
             info=
             if %s; then
-              info=$(timeout 20 docker info --format '%s' 2> /dev/null | head -n 4)
+              info=$(timeout 20 docker info --format '%s' 2> /dev/null | head -n 5)
             fi
             printf '%%s\\n' "$info"
             used=$(printf '%%s\\n' "$info" | sed -n 's/^root //p')
@@ -49,8 +50,19 @@ public final class HostInspector {
               if [ "$type" = xfs ] && xfs_info "$mount" 2> /dev/null | grep -q 'ftype=0'; then type='xfs ftype=0'; fi
               echo "type $type"
             fi
+            if printf '%%s\\n' "$info" | grep -q '^store .*io.containerd.snapshotter' && [ ! -d "$used/containerd/daemon" ]; then
+              images=$(sed -n 's/^root *= *.\\(\\/[^"'"'"']*\\).*/\\1/p' /etc/containerd/config.toml 2> /dev/null | head -n 1)
+              images=${images:-/var/lib/containerd}
+              other=$(df -Pk "$images" 2> /dev/null | tail -n 1 | tr -s ' ')
+              if [ -n "$other" ] && [ "${other##* }" != "${disk##* }" ]; then
+                echo "images $images"
+                echo "images_disk $(echo "$other" | cut -d ' ' -f 4)"
+              fi
+            fi
             echo "kernel $(uname -r)"
-            device=$(ip -4 route show default | sed -n 's/.* dev \\([^ ]*\\).*/\\1/p' | head -n 1)
+            node=$(printf '%%s\\n' "$info" | sed -n 's/^node //p')
+            device=$(ip -o addr show | grep -F " ${node:-none}/" | head -n 1 | tr -s ' ' | cut -d ' ' -f 2)
+            [ -n "$device" ] || device=$(ip -4 route show default | sed -n 's/.* dev \\([^ ]*\\).*/\\1/p' | head -n 1)
             echo "mtu $(cat "/sys/class/net/$device/mtu" 2> /dev/null)"
             has() {
               [ -d "/sys/module/$1" ] || [ -e "/proc/net/$1" ] || grep -qw "$1" /proc/filesystems || modprobe -nq "$1" 2> /dev/null

@@ -5,7 +5,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -17,6 +19,7 @@ import java.util.SortedMap;
 public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     private static final int DEFAULT_DATA_PATH_PORT = 4789;
+    private static final long DEFAULT_MTU = 1500;
     private static final int MANAGEMENT_PORT = 2377;
 
     /** Returns the ports that must be open between nodes. */
@@ -53,6 +56,46 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         return resources.values().stream()
                 .anyMatch(resource -> resource.address().kind().equals("node")
                         && Values.textOf(resource.spec(), key).isPresent());
+    }
+
+    /**
+     * Returns a warning if an overlay network, including the default ingress network, has a larger MTU than a node's
+     * interface. The engine subtracts the VXLAN overhead from a network's MTU itself.
+     */
+    public Optional<Finding> checkOverlayMtu(SortedMap<String, HostInspection> nodes) {
+        Optional<Map.Entry<String, HostInspection>> smallest = nodes.entrySet().stream()
+                .filter(node -> node.getValue().mtu() > 0)
+                .min(Comparator.comparingInt(node -> node.getValue().mtu()));
+        if (smallest.isEmpty()) {
+            return Optional.empty();
+        }
+        int mtu = smallest.get().getValue().mtu();
+        List<Resource> overlays = resources.values().stream()
+                .filter(resource -> resource.address().kind().equals("network"))
+                .filter(network -> Values.textOf(network.spec(), "driver")
+                        .orElse("overlay")
+                        .equals("overlay"))
+                .toList();
+        List<String> tooLarge = new ArrayList<>();
+        overlays.stream()
+                .filter(network -> Values.longOf(network.spec(), "mtu").orElse(DEFAULT_MTU) > mtu)
+                .forEach(network -> tooLarge.add(network.address().toString()));
+        boolean defaultIngress = DEFAULT_MTU > mtu
+                && overlays.stream()
+                        .noneMatch(network ->
+                                Values.boolOf(network.spec(), "ingress").orElse(false));
+        if (defaultIngress) {
+            tooLarge.add("the default ingress network");
+        }
+        return tooLarge.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        false,
+                        "mtu",
+                        smallest.get().getKey(),
+                        "the host's MTU of " + mtu + " is too small for " + String.join(", ", tooLarge),
+                        "Large packets between nodes may be dropped. Set mtu = " + mtu + " on each overlay network"
+                                + (defaultIngress ? ", and add a network with ingress = true and that mtu" : "")));
     }
 
     /** Returns the host checks for the topology's address pools and overlay subnets. */

@@ -68,6 +68,13 @@ record PreflightChecks(
         for (Map.Entry<Address, CheckedHost> entry : checkedHosts.entrySet()) {
             inspections.put(entry.getValue().name(), entry.getValue().inspection());
         }
+        TreeMap<String, HostInspection> nodes = new TreeMap<>();
+        checkedHosts.forEach((host, checked) -> {
+            if (hosts.joining().contains(host) || hosts.members().contains(host)) {
+                nodes.put(checked.name(), checked.inspection());
+            }
+        });
+        requirements.checkOverlayMtu(nodes).ifPresent(findings::add);
         requirements.checks().compareHosts(inspections).stream()
                 .filter(finding -> finding.check().equals("mtu"))
                 .forEach(findings::add);

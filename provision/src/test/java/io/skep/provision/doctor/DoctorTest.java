@@ -2,12 +2,17 @@ package io.skep.provision.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.provision.fake.FakeHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class DoctorTest {
@@ -26,6 +31,24 @@ class DoctorTest {
             """;
     private static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_500L);
     private static final HostChecks CHECKS = HostChecks.of(List.of("10.20.0.0/16"), List.of());
+
+    @Test
+    void overlays_and_ingress_must_fit_even_if_all_hosts_have_the_same_mtu() throws Exception {
+        HostInspection google = inspect(HEALTHY.replace("1500", "1460"));
+        TreeMap<String, HostInspection> nodes = new TreeMap<>(Map.of("a", google, "b", google));
+        TreeMap<Address, Resource> networks = new TreeMap<>();
+        Address front = Address.of("network", "front");
+        networks.put(front, new Resource(front, Entries.NONE, new TreeSet<>(), ""));
+
+        Finding finding = new HostRequirements(networks).checkOverlayMtu(nodes).orElseThrow();
+
+        assertThat(finding.message()).endsWith("network.front, the default ingress network");
+        assertThat(finding.remedy()).contains("mtu = 1460");
+
+        Entries fitting = Entries.NONE.with("mtu", Values.number(1460)).with("ingress", Values.bool(true));
+        networks.put(front, new Resource(front, fitting, new TreeSet<>(), ""));
+        assertThat(new HostRequirements(networks).checkOverlayMtu(nodes)).isEmpty();
+    }
 
     @Test
     void a_healthy_host_has_no_findings() throws Exception {

@@ -19,10 +19,36 @@ class HostInspectorTest {
 
     @BeforeEach
     void installStubs() throws IOException {
+        stubProgram("getent", "true");
         stubProgram("docker", """
                 echo "$1" >> %s
-                printf 'root /\\nengine 28.5.2\\nnode 10.9.0.5\\nswarm error x509: certificate expired\\nclock 1\\n'
+                printf 'root /\\nstore []\\nengine 28.5.2\\nnode 10.9.0.5\\nswarm error x509: certificate expired\\nclock 1\\n'
                 """.formatted(root.resolve("asked")));
+    }
+
+    @Test
+    void measures_the_disk_on_which_containerd_keeps_the_images() throws Exception {
+        stubProgram("docker", "printf 'root /\\nstore [[driver-type io.containerd.snapshotter.v1]]\\n'");
+        stubProgram("df", "case $2 in /srv/images) echo 'b 9 5 1024 1% /srv' ;; *) echo 'a 9 5 99999999 1% /' ;; esac");
+        Path config = Files.writeString(root.resolve("config.toml"), "version = 2\nroot = '/srv/images'\n");
+
+        HostInspection inspection = inspect(
+                HostInspector.COMMAND.line().replace("/etc/containerd/config.toml", config.toString()), "/nowhere");
+
+        assertThat(DiskChecks.errors("a", inspection))
+                .extracting(Finding::message)
+                .containsExactly("only 1 MB of disk space is free in /srv/images, which holds the images");
+    }
+
+    @Test
+    void reads_the_mtu_of_the_interface_with_the_advertised_address() throws Exception {
+        stubProgram(
+                "ip", "case $2 in addr) echo '3: eth1    inet 10.9.0.5/24' ;; route) echo 'default dev eth0' ;; esac");
+        Files.writeString(Files.createDirectory(root.resolve("eth1")).resolve("mtu"), "1450\n");
+
+        String line = HostInspector.COMMAND.line().replace("/sys/class/net", root.toString());
+
+        assertThat(inspect(line, "/nowhere").mtu()).isEqualTo(1450);
     }
 
     @Test

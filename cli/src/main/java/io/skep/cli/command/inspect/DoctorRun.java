@@ -48,6 +48,7 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
         HostRequirements requirements = new HostRequirements(topology.resources());
         HostChecks checks = requirements.checks();
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
+        TreeMap<String, HostInspection> nodes = new TreeMap<>();
         List<ProbeEndpoint> endpoints = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
         List<LegacyStatus> legacy = new ArrayList<>();
@@ -63,6 +64,9 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
                 HostInspection inspection = HostInspector.inspect(
                         connection, session.skep().context().clock()::now);
                 inspections.put(name, inspection);
+                if (topology.resources().containsKey(host.as("node"))) {
+                    nodes.put(name, inspection);
+                }
                 findings.addAll(checks.of(name, inspection));
                 Optional<Resource> engine =
                         Optional.ofNullable(topology.resources().get(host.as("engine")));
@@ -97,6 +101,7 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
                         .filter(finding -> !unreachable.contains(finding.host()))
                         .forEach(findings::add);
         findings.addAll(checks.compareHosts(inspections));
+        requirements.checkOverlayMtu(nodes).ifPresent(findings::add);
         List<SwarmPort> requiredPorts = requirements.ports();
         List<PortProbeResult> probes = probePorts && endpoints.size() > 1
                 ? PortProbe.probeAll(

@@ -74,6 +74,7 @@ public record InstallEngine(
             HostFacts facts = host.facts();
             EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
             checkOrigin(host, installer, before, desired);
+            KernelModules.ensure(host, facts, desired);
             if (!before.installed()) {
                 if (!Rootless.isRequested(desired)) {
                     // An interrupted run may have prepared the host for a rootless engine.

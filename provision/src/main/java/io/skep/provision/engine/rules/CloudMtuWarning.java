@@ -1,0 +1,62 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Warns if nodes on Google Cloud would get overlay networks with the default MTU. Preflight checks cannot measure a
+ * host that the same plan creates, so this rule goes by the cloud's default. A configured MTU is trusted.
+ */
+public final class CloudMtuWarning implements OrderRule {
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        return check(context);
+    }
+
+    static List<Diagnostic> check(PlanContext context) {
+        List<Address> nodes = context.desiredAddresses("node").stream()
+                .filter(node -> spec(context, node.as("host")).get("driver").equals(Values.text("google")))
+                .toList();
+        if (nodes.isEmpty()) {
+            return List.of();
+        }
+        List<Address> overlays = context.desiredAddresses("network").stream()
+                .filter(network -> Values.textOf(spec(context, network), "driver")
+                        .orElse("overlay")
+                        .equals("overlay"))
+                .toList();
+        boolean joining = nodes.stream().anyMatch(node -> context.change(node) instanceof Change.Create);
+        List<String> names = new ArrayList<>();
+        overlays.stream()
+                .filter(network -> joining || context.change(network) instanceof Change.Create)
+                .filter(network -> !spec(context, network).entries().containsKey("mtu"))
+                .forEach(network -> names.add(network.toString()));
+        if (joining
+                && overlays.stream()
+                        .noneMatch(network ->
+                                Values.boolOf(spec(context, network), "ingress").orElse(false))) {
+            names.add("the default ingress network");
+        }
+        return names.isEmpty()
+                ? List.of()
+                : List.of(
+                        Diagnostic.warning(
+                                        "Overlay networks may drop large packets",
+                                        "Google Cloud's networks have an MTU of 1460 by default, but 1500 is assumed by "
+                                                + String.join(", ", names) + ".")
+                                .withHint(
+                                        "Set mtu = 1460, or your VPC's MTU, on each overlay network and on a network with ingress = true."));
+    }
+
+    private static Entries spec(PlanContext context, Address address) {
+        return context.spec(address).orElse(Entries.NONE);
+    }
+}

@@ -1,0 +1,68 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.EngineType;
+import io.skep.provision.engine.daemon.Rootless;
+import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Warns if images will not be stored under {@code data_root}. An engine first installed as 29 or later leaves them to
+ * the system's containerd, which has its own directory. Rootless engines and static binaries start their own containerd
+ * under the data root. skep does not move the directory, because other programs may use the same containerd.
+ */
+public final class DataRootWarning implements OrderRule {
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<String> hosts = context.desiredAddresses(EngineType.KIND).stream()
+                .filter(engine -> setsDataRoot(context.change(engine)))
+                .filter(engine -> context.spec(engine)
+                        .filter(DataRootWarning::storesImagesElsewhere)
+                        .isPresent())
+                .map(Address::label)
+                .toList();
+        return hosts.isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.warning(
+                                "data_root may not hold the images",
+                                "On " + String.join(", ", hosts) + ", an engine first installed as 29 or later keeps"
+                                        + " images and container layers in /var/lib/containerd.")
+                        .withHint("For a new engine, set storage_driver = \"overlay2\" to keep them under data_root."
+                                + " Otherwise set root in /etc/containerd/config.toml."));
+    }
+
+    private static boolean setsDataRoot(Change change) {
+        return change instanceof Change.Create
+                || change instanceof Change.Replace
+                || (change instanceof Change.Update update
+                        && update.differences().stream()
+                                .anyMatch(difference -> difference.path().equals("data_root")));
+    }
+
+    /** The version of a distribution's package is unknown here, unless the spec sets it. */
+    static boolean storesImagesElsewhere(Entries spec) {
+        String source = EngineSource.of(spec).map(EngineSource::keyword).orElse("");
+        if (spec.get("data_root") instanceof Value.Nothing || Rootless.isRequested(spec) || source.equals("archive")) {
+            return false;
+        }
+        Optional<Boolean> chosen = Values.boolOf(
+                Values.entriesOf(Values.entriesOf(spec, "options"), "features"), "containerd-snapshotter");
+        boolean classicDriver = Values.textOf(spec, "storage_driver")
+                .filter(driver -> !driver.equals("overlayfs"))
+                .isPresent();
+        boolean recent = Values.textOf(spec, EngineSpec.VERSION)
+                .map(version -> version.matches("\\D*(29|[3-9]\\d)(\\D.*)?"))
+                .orElse(source.equals("docker") || source.equals("script"));
+        return chosen.orElse(recent && !classicDriver);
+    }
+}

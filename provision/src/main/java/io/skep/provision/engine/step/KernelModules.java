@@ -1,0 +1,50 @@
+package io.skep.provision.engine.step;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.installer.PackageScript;
+import io.skep.provision.facts.HostFacts;
+import java.util.Set;
+
+/**
+ * Installs the netfilter modules that the RHEL 10 family keeps in a separate package. The engine cannot start without
+ * xt_addrtype, whatever its source and whichever user runs it.
+ */
+final class KernelModules {
+    private static final Set<String> SYSTEMS = Set.of("rhel", "centos", "rocky", "almalinux", "ol");
+
+    /** Names the running kernel's release, because the newest package would help only after a reboot. */
+    static final String SCRIPT = """
+            present() { [ -d /sys/module/xt_addrtype ] || modprobe -nq xt_addrtype; }
+            present && exit 0
+            dnf -y install "kernel-modules-extra-$(uname -r)" && present
+            """;
+
+    private KernelModules() {}
+
+    /** Does nothing on other systems, or if the engine is configured not to use iptables. */
+    static void ensure(EngineHost host, HostFacts facts, Entries spec) throws RemoteException, InterruptedException {
+        Entries options = Values.entriesOf(spec, "options");
+        boolean usesIptables = Values.boolOf(options, "iptables").orElse(true)
+                && !options.get("firewall-backend").equals(Values.text("nftables"));
+        if (!usesIptables
+                || !SYSTEMS.contains(facts.system())
+                || !facts.version().matches("[1-9]\\d(\\..*)?")) {
+            return;
+        }
+        Command command = PackageScript.of(PackageScript.waitForCloudInit(facts) + SCRIPT);
+        CommandResult result = InstallEngine.runDetached(host, "modules", command);
+        if (!result.isSuccess()) {
+            throw new UserError(host.name() + ": Docker Engine needs the kernel module xt_addrtype, and"
+                    + " kernel-modules-extra-" + facts.kernel() + " could not be installed: "
+                    + InstallEngine.summarizeErrors(result.stdout())
+                    + ". Run `sudo dnf install kernel kernel-modules-extra` on the host, reboot it, and run"
+                    + " `skep apply` again");
+        }
+    }
+}

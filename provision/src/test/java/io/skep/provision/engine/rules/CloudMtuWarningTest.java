@@ -1,0 +1,61 @@
+package io.skep.provision.engine.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class CloudMtuWarningTest {
+    private record NewSwarm(Map<Address, Entries> specs) implements PlanContext {
+        static NewSwarm of(String driver, Entries network) {
+            return new NewSwarm(Map.of(
+                    Address.of("host", "a"),
+                    Entries.NONE.with("driver", Values.text(driver)),
+                    Address.of("node", "a"),
+                    Entries.NONE,
+                    Address.of("network", "front"),
+                    network));
+        }
+
+        @Override
+        public SortedSet<Address> desiredAddresses(String kind) {
+            return new TreeSet<>(specs.keySet().stream()
+                    .filter(address -> address.kind().equals(kind))
+                    .toList());
+        }
+
+        @Override
+        public Optional<Entries> spec(Address address) {
+            return Optional.ofNullable(specs.get(address));
+        }
+
+        @Override
+        public Observed observed(Address address) {
+            return new Observed.Absent();
+        }
+
+        @Override
+        public Change change(Address address) {
+            return new Change.Create(address, spec(address).orElseThrow(), false);
+        }
+    }
+
+    @Test
+    void warns_about_default_mtus_on_google_only() {
+        Entries fitting = Entries.NONE.with("mtu", Values.number(1460)).with("ingress", Values.bool(true));
+
+        assertThat(CloudMtuWarning.check(NewSwarm.of("google", Entries.NONE)).toString())
+                .contains("network.front, the default ingress network", "mtu = 1460");
+        assertThat(CloudMtuWarning.check(NewSwarm.of("google", fitting))).isEmpty();
+        assertThat(CloudMtuWarning.check(NewSwarm.of("aws", Entries.NONE))).isEmpty();
+    }
+}
