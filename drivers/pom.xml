@@ -48,7 +48,7 @@
 
   <build>
     <plugins>
-      <!-- What the tests of the driver submodules share. -->
+      <!-- What the tests of other modules share: the contract and the mock clouds. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -60,6 +60,9 @@
             <configuration>
               <includes>
                 <include>io/skep/drivers/contract/**</include>
+                <include>io/skep/drivers/digitalocean/**</include>
+                <include>io/skep/drivers/hetzner/**</include>
+                <include>io/skep/drivers/openstack/**</include>
               </includes>
             </configuration>
           </execution>

@@ -3,6 +3,7 @@ package io.skep.drivers.openstack;
 import io.skep.plans.failure.UserError;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The credentials for an OpenStack cloud, taken from the standard {@code OS_*} variables. They are never stored or
@@ -11,16 +12,34 @@ import java.util.Optional;
  * @param variables the environment
  */
 record KeystoneCredentials(Map<String, String> variables) {
+    static final String SETUP_ADVICE =
+            "Download openrc.sh from API Access in the cloud's dashboard, then run `. openrc.sh`.";
+
+    /** Returns whether no part of a password or an application credential is set. */
+    boolean isEmpty() {
+        return Stream.of(
+                        "OS_USERNAME",
+                        "OS_PASSWORD",
+                        "OS_APPLICATION_CREDENTIAL_ID",
+                        "OS_APPLICATION_CREDENTIAL_SECRET")
+                .allMatch(name -> variable(name).isEmpty());
+    }
 
     /**
      * Returns the body of a Keystone v3 token request. Source: "Authentication and token management" in the Identity
      * API reference.
      */
     Map<String, Object> tokenRequest() {
-        Optional<String> credentialId = variable("OS_APPLICATION_CREDENTIAL_ID");
-        if (credentialId.isPresent()) {
-            Map<String, Object> credential =
-                    Map.of("id", credentialId.get(), "secret", require("OS_APPLICATION_CREDENTIAL_SECRET"));
+        // An incomplete application credential must not fall back to a user's password, which may be for another
+        // project.
+        if (variable("OS_APPLICATION_CREDENTIAL_ID")
+                .or(() -> variable("OS_APPLICATION_CREDENTIAL_SECRET"))
+                .isPresent()) {
+            Map<String, Object> credential = Map.of(
+                    "id",
+                    require("OS_APPLICATION_CREDENTIAL_ID"),
+                    "secret",
+                    require("OS_APPLICATION_CREDENTIAL_SECRET"));
             // An application credential is bound to one project, so the request has no scope.
             return unscopedRequest(
                     Map.of("methods", new String[] {"application_credential"}, "application_credential", credential));
@@ -68,8 +87,7 @@ record KeystoneCredentials(Map<String, String> variables) {
 
     String require(String name) {
         return variable(name)
-                .orElseThrow(() -> new UserError("The openstack driver requires " + name
-                        + ", which is not set. Download openrc.sh from API Access"
-                        + " in the cloud's dashboard, then run `. openrc.sh`."));
+                .orElseThrow(() ->
+                        new UserError("The openstack driver requires " + name + ", which is not set. " + SETUP_ADVICE));
     }
 }

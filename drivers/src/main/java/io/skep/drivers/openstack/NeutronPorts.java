@@ -3,7 +3,6 @@ package io.skep.drivers.openstack;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.drivers.support.HostLabels;
-import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.remote.RemoteException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +50,7 @@ record NeutronPorts(OpenStackClient client) {
                 OpenStackMetadata.description(tag),
                 "security_groups",
                 groupIds);
-        JsonNode port = IdempotentCreate.findOrCreate(
+        JsonNode port = client.findOrCreate(
                 () -> find(tag),
                 () -> client.post(ServiceType.NETWORK, "/ports", Map.of("port", request))
                         .path("port"));
@@ -67,7 +66,7 @@ record NeutronPorts(OpenStackClient client) {
     void ensureFloatingIp(HostTag tag, String poolId, String portId) throws RemoteException, InterruptedException {
         Map<String, Object> request = Map.of(
                 "floating_network_id", poolId, "port_id", portId, "description", OpenStackMetadata.description(tag));
-        JsonNode floatingIp = IdempotentCreate.findOrCreate(
+        JsonNode floatingIp = client.findOrCreate(
                 () -> findFloatingIp(tag),
                 () -> client.post(ServiceType.NETWORK, "/floatingips", Map.of("floatingip", request))
                         .path("floatingip"));

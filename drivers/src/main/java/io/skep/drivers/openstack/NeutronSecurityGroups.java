@@ -1,7 +1,6 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.openstack.OpenStackClient.ServiceType;
-import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import java.net.URLEncoder;
@@ -40,7 +39,7 @@ record NeutronSecurityGroups(OpenStackClient client) {
     String ensure(Ownership owner) throws RemoteException, InterruptedException {
         Map<String, Object> group =
                 Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
-        return IdempotentCreate.findOrCreate(
+        return client.findOrCreate(
                         () -> find(owner),
                         () -> client.post(ServiceType.NETWORK, "/security-groups", Map.of("security_group", group))
                                 .path("security_group"))

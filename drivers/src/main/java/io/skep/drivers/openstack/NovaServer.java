@@ -47,11 +47,20 @@ record NovaServer(JsonNode json) {
 
     /** Returns the server's fixed IP address, preferring IPv4. */
     Optional<String> fixedAddress() {
+        return address(false);
+    }
+
+    Optional<String> floatingAddress() {
+        return address(true);
+    }
+
+    private Optional<String> address(boolean floating) {
         Optional<String> found = Optional.empty();
         for (JsonNode network : json.path("addresses")) {
             for (JsonNode address : network) {
-                boolean fixed = !address.path("OS-EXT-IPS:type").asString("").equals("floating");
-                if (fixed && (found.isEmpty() || address.path("version").asInt(4) == 4)) {
+                boolean wanted =
+                        floating == address.path("OS-EXT-IPS:type").asString("").equals("floating");
+                if (wanted && (found.isEmpty() || address.path("version").asInt(4) == 4)) {
                     found = Optional.of(address.path("addr").asString(""));
                 }
             }

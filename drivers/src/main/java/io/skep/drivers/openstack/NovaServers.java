@@ -7,7 +7,6 @@ import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
-import io.skep.plans.retry.RetryPolicy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Manages the servers of a project through the Nova 2.1 API. */
-record NovaServers(OpenStackClient client, RetryPolicy polling) {
+record NovaServers(OpenStackClient client) {
 
     /** Returns the server whose metadata identifies the host, even if it has been renamed. */
     Optional<NovaServer> find(HostTag tag) throws RemoteException, InterruptedException {
@@ -103,66 +102,74 @@ record NovaServers(OpenStackClient client, RetryPolicy polling) {
     }
 
     /** Shuts down a running server and waits until it is off. */
-    void stop(HostTag tag, String id) throws RemoteException, InterruptedException {
+    void stop(String name, String id) throws RemoteException, InterruptedException {
         client.post(ServiceType.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
-        Backoff backoff = polling.start();
-        while (read(id).isRunning()) {
-            awaitNext(backoff, tag, "shutting down");
+        Backoff backoff = client.timing().stateChange();
+        while (findById(id).filter(NovaServer::isRunning).isPresent()) {
+            awaitNext(backoff, name, "shutting down");
         }
     }
 
-    private NovaServer read(String id) throws RemoteException, InterruptedException {
-        return new NovaServer(client.get(ServiceType.COMPUTE, "/servers/" + id).path("server"));
-    }
-
-    NovaServer awaitRunning(HostTag tag, String id) throws RemoteException, InterruptedException {
-        Backoff backoff = polling.start();
+    NovaServer awaitRunning(String name, String id) throws RemoteException, InterruptedException {
+        Backoff backoff = client.timing().stateChange();
         while (true) {
-            NovaServer server = read(id);
+            NovaServer server = read(name, id);
             if (server.isRunning()) {
                 return server;
             }
             if (server.status().equals("ERROR")) {
-                String message = "Server " + server.name() + " of host " + tag.name() + " has failed: " + server.fault()
+                String message = "Server " + server.name() + " of host " + name + " has failed: " + server.fault()
                         + " (run `openstack server show " + id + "` for details)";
                 throw server.fault().startsWith(OpenStackCapacityException.NO_VALID_HOST)
                         ? new OpenStackCapacityException(
                                 OpenStackCapacityException.NO_VALID_HOST, server.fault(), message)
                         : new RemoteException(message, false);
             }
-            awaitNext(backoff, tag, server.status());
+            awaitNext(backoff, name, server.status());
         }
     }
 
     /** Deletes a server and waits until it is gone, because it holds its port until then. */
-    void delete(HostTag tag, String id) throws RemoteException, InterruptedException {
+    void delete(String name, String id) throws RemoteException, InterruptedException {
         client.delete(ServiceType.COMPUTE, "/servers/" + id);
-        Backoff backoff = polling.start();
-        while (exists(id)) {
-            awaitNext(backoff, tag, "being deleted");
+        Backoff backoff = client.timing().stateChange();
+        while (findById(id).isPresent()) {
+            awaitNext(backoff, name, "being deleted");
         }
     }
 
-    private boolean exists(String id) throws RemoteException, InterruptedException {
+    private static void awaitNext(Backoff backoff, String name, String state)
+            throws RemoteException, InterruptedException {
+        if (!backoff.awaitNext()) {
+            throw RemoteException.stillOpen("The server of host " + name + " is still " + state
+                    + ". Run the command again to continue waiting");
+        }
+    }
+
+    /** Returns a server, or empty if it does not exist or has been deleted. */
+    Optional<NovaServer> findById(String id) throws RemoteException, InterruptedException {
         try {
-            return !client.get(ServiceType.COMPUTE, "/servers/" + id)
-                    .path("server")
-                    .path("status")
-                    .asString("")
-                    .equals("DELETED");
+            return Optional.of(new NovaServer(
+                            client.get(ServiceType.COMPUTE, "/servers/" + id).path("server")))
+                    .filter(server -> !server.status().equals("DELETED"));
         } catch (OpenStackApiException e) {
             if (e.status() == 404) {
-                return false;
+                return Optional.empty();
             }
             throw e;
         }
     }
 
-    private static void awaitNext(Backoff backoff, HostTag tag, String state)
-            throws RemoteException, InterruptedException {
-        if (!backoff.awaitNext()) {
-            throw RemoteException.stillOpen("The server of host " + tag.name() + " is still " + state
-                    + ". Run the command again to continue waiting");
-        }
+    /** Reads a server that is known to exist, although it may be too new for every read to show it. */
+    private NovaServer read(String name, String id) throws RemoteException, InterruptedException {
+        Backoff backoff = client.timing().visibility();
+        do {
+            Optional<NovaServer> server = findById(id);
+            if (server.isPresent()) {
+                return server.get();
+            }
+        } while (backoff.awaitNext());
+        throw new RemoteException(
+                "Server " + id + " of host " + name + " no longer exists. Run the command again", false);
     }
 }

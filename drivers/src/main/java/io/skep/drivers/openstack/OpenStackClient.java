@@ -1,7 +1,10 @@
 package io.skep.drivers.openstack;
 
+import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -11,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,7 +40,7 @@ final class OpenStackClient {
         }
     }
 
-    private record Session(String token, JsonNode catalog) {}
+    private record Session(String token, JsonNode catalog, JsonNode project) {}
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
@@ -44,7 +49,10 @@ final class OpenStackClient {
     private final KeystoneCredentials credentials;
     private final Optional<String> region;
     private final HttpTransport transport;
-    private @Nullable Session session;
+    private final OpenStackTiming timing;
+    private final RequestBudget budget;
+    private final AtomicReference<@Nullable Session> session;
+    private final Consumer<String> progress;
 
     /**
      * Creates a client.
@@ -52,11 +60,95 @@ final class OpenStackClient {
      * @param keystoneUrl the Keystone URL, with or without {@code /v3}
      */
     OpenStackClient(
-            String keystoneUrl, KeystoneCredentials credentials, Optional<String> region, HttpTransport transport) {
+            String keystoneUrl,
+            KeystoneCredentials credentials,
+            Optional<String> region,
+            HttpTransport transport,
+            OpenStackTiming timing) {
         this.keystoneUrl = keystoneUrl.replaceAll("/+$", "").replaceAll("/v3$", "");
         this.credentials = credentials;
         this.region = region;
         this.transport = transport;
+        this.timing = timing;
+        // Each operator sets its own limits, so only the cloud's responses tell them.
+        this.budget = RequestBudget.unlimited("the OpenStack cloud", timing.clock(), timing.sleeper());
+        this.session = new AtomicReference<>();
+        this.progress = _ -> {};
+    }
+
+    private OpenStackClient(OpenStackClient shared, Consumer<String> progress) {
+        this.keystoneUrl = shared.keystoneUrl;
+        this.credentials = shared.credentials;
+        this.region = shared.region;
+        this.transport = shared.transport;
+        this.timing = shared.timing;
+        this.budget = shared.budget;
+        this.session = shared.session;
+        this.progress = progress;
+    }
+
+    /** Returns a client with the same token and request budget that reports its waits to {@code progress}. */
+    OpenStackClient reportingTo(Consumer<String> progress) {
+        return new OpenStackClient(this, progress);
+    }
+
+    OpenStackTiming timing() {
+        return timing;
+    }
+
+    /** Describes the project that the token is scoped to. */
+    String describeProject() throws RemoteException, InterruptedException {
+        JsonNode project = ensureSession(null).project();
+        return "OpenStack project " + project.path("name").asString("") + " ("
+                + project.path("id").asString("") + ") at " + keystoneUrl;
+    }
+
+    /** Throws a {@link UserError} if a region is set in which the catalog has no compute service. */
+    void checkRegion() throws RemoteException, InterruptedException {
+        List<String> regions = ensureSession(null)
+                .catalog()
+                .valueStream()
+                .filter(entry -> entry.path("type").asString("").equals(ServiceType.COMPUTE.type))
+                .flatMap(entry -> entry.path("endpoints").valueStream())
+                .map(endpoint -> endpoint.path("region_id").asString(""))
+                .distinct()
+                .toList();
+        if (region.isPresent() && !regions.contains(region.get())) {
+            throw ResourceLookup.notFound("region", region.get(), regions);
+        }
+    }
+
+    /**
+     * Returns the resource that {@code find} returns, or else creates it. OpenStack has no idempotency tokens, and its
+     * reads may come from a database replica that lags. So this waits until {@code find} sees the new resource, even
+     * if the response to {@code create} was lost.
+     */
+    <T> T findOrCreate(IdempotentCreate.ApiCall<Optional<T>> find, IdempotentCreate.ApiCall<T> create)
+            throws RemoteException, InterruptedException {
+        Optional<T> existing = find.call();
+        if (existing.isPresent()) {
+            return existing.get();
+        }
+        T created;
+        try {
+            created = create.call();
+        } catch (RemoteException e) {
+            if (!e.open()) {
+                throw e;
+            }
+            return awaitVisible(find).orElseThrow(() -> e);
+        }
+        return awaitVisible(find).orElse(created);
+    }
+
+    private <T> Optional<T> awaitVisible(IdempotentCreate.ApiCall<Optional<T>> find)
+            throws RemoteException, InterruptedException {
+        Backoff backoff = timing.visibility();
+        Optional<T> found = find.call();
+        while (found.isEmpty() && backoff.awaitNext()) {
+            found = find.call();
+        }
+        return found;
     }
 
     /** Returns the region, or the Keystone URL if no region is set, to identify the cloud in messages. */
@@ -127,18 +219,20 @@ final class OpenStackClient {
      *
      * @param expired a session whose token the cloud has rejected, or null
      */
-    private synchronized Session ensureSession(@Nullable Session expired) throws RemoteException, InterruptedException {
-        Session current = session;
-        if (current == null || current.equals(expired)) {
-            HttpResponse<byte[]> response =
-                    send("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
-            JsonNode token = OpenStackResponses.parse(JSON, response, "the authentication request")
-                    .path("token");
-            String id = response.headers().firstValue("X-Subject-Token").orElse("");
-            current = new Session(id, token.path("catalog"));
-            session = current;
+    private Session ensureSession(@Nullable Session expired) throws RemoteException, InterruptedException {
+        synchronized (session) {
+            Session current = session.get();
+            if (current == null || current.equals(expired)) {
+                HttpResponse<byte[]> response =
+                        send("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
+                JsonNode token = OpenStackResponses.parse(JSON, response, "the authentication request")
+                        .path("token");
+                String id = response.headers().firstValue("X-Subject-Token").orElse("");
+                current = new Session(id, token.path("catalog"), token.path("project"));
+                session.set(current);
+            }
+            return current;
         }
-        return current;
     }
 
     private HttpResponse<byte[]> send(String method, String url, String token, @Nullable Object body)
@@ -158,7 +252,7 @@ final class OpenStackClient {
             request.header("Content-Type", "application/json");
         }
         try {
-            return transport.send(request.build());
+            return budget.send(transport, request.build(), progress);
         } catch (IOException e) {
             String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
             throw new RemoteException(

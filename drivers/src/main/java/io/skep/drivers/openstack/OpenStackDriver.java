@@ -1,28 +1,38 @@
 package io.skep.drivers.openstack;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.ExternalHosts;
+import io.skep.drivers.ExternalHosts.ExternalHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Provisions hosts as servers in an OpenStack cloud. */
-public final class OpenStackDriver implements Driver, PowerControl {
+/**
+ * Provisions hosts as servers in an OpenStack cloud.
+ *
+ * <p>For {@link ExternalHosts}, the ID is the server's UUID ({@code MachineId} in Docker Machine's config.json), and
+ * the settings {@code auth_url} and {@code region} locate it. The key pair is a name ({@code KeyPairName}, unless
+ * {@code ExistingKey} is set). As with Docker Machine, the floating IP stays in the project, and {@code KILLED} is an
+ * ordinary stop, because Nova has no forced one.
+ */
+public final class OpenStackDriver implements Driver, PowerControl, ExternalHosts {
+    private record Connection(OpenStackClient client, String keyName, Object groupLock) {}
 
     private record CloudLocation(String keystoneUrl, Optional<String> region) {
         /** Returns the name of the SSH key for this cloud. It is safe to use in a file name. */
@@ -33,26 +43,26 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     private final Map<String, String> environment;
-    private final RetryPolicy polling;
-    private final Map<CloudLocation, OpenStackHosts> hostsByCloud = new ConcurrentHashMap<>();
+    private final OpenStackTiming timing;
+    private final Map<CloudLocation, Connection> connections = new ConcurrentHashMap<>();
     private final Function<Optional<String>, HttpTransport> transportForCaFile;
 
     /** Creates a driver that reads its credentials from the environment. */
     public OpenStackDriver() {
-        this(System.getenv(), RetryPolicy.ofAttempts(300, Duration.ofSeconds(3)), JdkHttpTransport::forCloud);
+        this(System.getenv(), OpenStackTiming.REAL, JdkHttpTransport::forCloud);
     }
 
-    OpenStackDriver(Map<String, String> environment, HttpTransport transport, RetryPolicy polling) {
-        this(environment, polling, _ -> transport);
+    OpenStackDriver(Map<String, String> environment, HttpTransport transport, OpenStackTiming timing) {
+        this(environment, timing, _ -> transport);
     }
 
     private OpenStackDriver(
             Map<String, String> environment,
-            RetryPolicy polling,
+            OpenStackTiming timing,
             Function<Optional<String>, HttpTransport> transportForCaFile) {
         this.environment = environment;
         this.transportForCaFile = transportForCaFile;
-        this.polling = polling;
+        this.timing = timing;
     }
 
     @Override
@@ -95,6 +105,44 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     @Override
+    public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
+        KeystoneCredentials credentials = loadCredentials();
+        OpenStackSettings settings = new OpenStackSettings(site.settings());
+        if (credentials.isEmpty()) {
+            throw new DriverUnavailableException(
+                    "No OpenStack credentials are set. " + KeystoneCredentials.SETUP_ADVICE);
+        }
+        // An absent auth_url may only be unknown yet.
+        if (settings.text("auth_url")
+                .or(() -> credentials.variable("OS_AUTH_URL"))
+                .isEmpty()) {
+            throw new DriverUnavailableException("OS_AUTH_URL is not set. " + KeystoneCredentials.SETUP_ADVICE);
+        }
+        return Optional.of(new OpenStackAccountCheck(client(site), settings).run());
+    }
+
+    @Override
+    public Driver withEnvironment(Map<String, String> variables) {
+        return new OpenStackDriver(Map.copyOf(variables), timing, transportForCaFile);
+    }
+
+    @Override
+    public Optional<ExternalHost> findExternal(Site site, String id) throws RemoteException, InterruptedException {
+        return externalServers(site).find(id);
+    }
+
+    @Override
+    public void setExternalPower(Site site, String id, Power desired) throws RemoteException, InterruptedException {
+        externalServers(site).setPower(id, desired);
+    }
+
+    @Override
+    public void destroyExternal(Site site, String id, Optional<String> keyPair)
+            throws RemoteException, InterruptedException {
+        externalServers(site).destroy(id, keyPair);
+    }
+
+    @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         return hosts(site).create(site, tag);
     }
@@ -119,20 +167,35 @@ public final class OpenStackDriver implements Driver, PowerControl {
     }
 
     private OpenStackHosts hosts(Site site) {
+        Connection connection = connection(site);
+        return new OpenStackHosts(
+                connection.client().reportingTo(site::say), connection.keyName(), connection.groupLock());
+    }
+
+    private ExternalServers externalServers(Site site) {
+        return new ExternalServers(new NovaServers(client(site)));
+    }
+
+    private OpenStackClient client(Site site) {
+        return connection(site).client().reportingTo(site::say);
+    }
+
+    private Connection connection(Site site) {
         KeystoneCredentials credentials = loadCredentials();
         OpenStackSettings settings = new OpenStackSettings(site.settings());
         CloudLocation location = new CloudLocation(
                 settings.text("auth_url").orElseGet(() -> credentials.require("OS_AUTH_URL")),
                 settings.text("region").or(() -> credentials.variable("OS_REGION_NAME")));
-        return hostsByCloud.computeIfAbsent(
+        return connections.computeIfAbsent(
                 location,
-                key -> new OpenStackHosts(
+                key -> new Connection(
                         new OpenStackClient(
                                 key.keystoneUrl(),
                                 credentials,
                                 key.region(),
-                                transportForCaFile.apply(credentials.variable("OS_CACERT"))),
-                        polling,
-                        key.keyName()));
+                                transportForCaFile.apply(credentials.variable("OS_CACERT")),
+                                timing),
+                        key.keyName(),
+                        new Object()));
     }
 }

@@ -6,14 +6,12 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.HostLabels;
-import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.RetryPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +28,7 @@ final class OpenStackHosts {
 
     private final OpenStackClient client;
     private final String keyName;
+    private final Object groupLock;
     private final NovaServers servers;
     private final NeutronPorts ports;
     private final NeutronSecurityGroups groups;
@@ -39,11 +38,13 @@ final class OpenStackHosts {
      *
      * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted
      *     with the last host.
+     * @param groupLock serializes the changes to the shared security group in this cloud
      */
-    OpenStackHosts(OpenStackClient client, RetryPolicy polling, String keyName) {
+    OpenStackHosts(OpenStackClient client, String keyName, Object groupLock) {
+        this.groupLock = groupLock;
         this.client = client;
         this.keyName = keyName;
-        this.servers = new NovaServers(client, polling);
+        this.servers = new NovaServers(client);
         this.ports = new NeutronPorts(client);
         this.groups = new NeutronSecurityGroups(client);
     }
@@ -89,7 +90,9 @@ final class OpenStackHosts {
         } catch (OpenStackCapacityException e) {
             throw new CapacityException(request.shortage(e));
         }
-        servers.updateMetadata(server, request.metadata(tag).entries());
+        servers.updateMetadata(
+                server,
+                request.metadata(tag).replacingOpenPortsOf(server.metadata()).entries());
         syncSecurityGroup(tag.owner());
         return toFound(site, tag, server);
     }
@@ -99,7 +102,7 @@ final class OpenStackHosts {
             throws RemoteException, InterruptedException {
         Optional<NovaServer> existing = servers.find(tag);
         if (existing.filter(NovaServer::hasFailedToLaunch).isPresent()) {
-            servers.delete(tag, existing.get().id());
+            servers.delete(tag.name(), existing.get().id());
             existing = Optional.empty();
         }
         if (existing.isPresent() && !loginKey(site).exists()) {
@@ -111,28 +114,28 @@ final class OpenStackHosts {
         String portId = ensureNetworking(site, tag, request);
         String id = existing.isPresent()
                 ? existing.get().id()
-                : IdempotentCreate.findOrCreate(
+                : client.findOrCreate(
                         () -> servers.find(tag).map(NovaServer::id),
                         () -> servers.create(
                                 request.body(tag, portId, loginKey(site).ensure())));
         if (existing.isPresent()) {
             servers.start(existing.get());
         }
-        return servers.awaitRunning(tag, id);
+        return servers.awaitRunning(tag.name(), id);
     }
 
     void start(HostTag tag) throws RemoteException, InterruptedException {
         Optional<NovaServer> server = servers.find(tag);
         if (server.isPresent()) {
             servers.start(server.get());
-            servers.awaitRunning(tag, server.get().id());
+            servers.awaitRunning(tag.name(), server.get().id());
         }
     }
 
     void stop(HostTag tag) throws RemoteException, InterruptedException {
         Optional<NovaServer> server = servers.find(tag).filter(NovaServer::isRunning);
         if (server.isPresent()) {
-            servers.stop(tag, server.get().id());
+            servers.stop(tag.name(), server.get().id());
         }
     }
 
@@ -140,10 +143,10 @@ final class OpenStackHosts {
         Optional<NovaServer> server = servers.find(tag);
         ports.removeFloatingIp(tag);
         if (server.isPresent()) {
-            servers.delete(tag, server.get().id());
+            servers.delete(tag.name(), server.get().id());
         }
         ports.remove(tag);
-        synchronized (this) {
+        synchronized (groupLock) {
             if (groups.removeIfUnused(tag.owner())) {
                 loginKey(site).remove();
             } else {
@@ -165,7 +168,7 @@ final class OpenStackHosts {
         Optional<String> pool = settings.text("floating_pool");
         String portId;
         // The lock keeps a concurrent destroy of the last host from removing the group before this host's port uses it.
-        synchronized (this) {
+        synchronized (groupLock) {
             loginKey(site).ensure();
             groupIds.add(groups.ensure(tag.owner()));
             portId = ports.ensure(tag, networkId, groupIds);
@@ -180,12 +183,14 @@ final class OpenStackHosts {
      * Updates the shared security group to allow every port that any host's settings open. The hosts share one group
      * because projects have a low quota for groups.
      */
-    private synchronized void syncSecurityGroup(Ownership owner) throws RemoteException, InterruptedException {
-        Set<OpenPorts> openPorts = new HashSet<>();
-        for (NovaServer server : servers.findOwnedBy(owner)) {
-            openPorts.addAll(OpenPorts.decode(server.metadata().get(OpenStackMetadata.OPEN_PORTS)));
+    private void syncSecurityGroup(Ownership owner) throws RemoteException, InterruptedException {
+        synchronized (groupLock) {
+            Set<OpenPorts> openPorts = new HashSet<>();
+            for (NovaServer server : servers.findOwnedBy(owner)) {
+                openPorts.addAll(server.metadata().openPorts());
+            }
+            groups.syncRules(owner, openPorts);
         }
-        groups.syncRules(owner, openPorts);
     }
 
     private Found toFound(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {

@@ -1,5 +1,7 @@
 package io.skep.drivers.openstack;
 
+import io.skep.drivers.CloudInit;
+import io.skep.drivers.SshKey;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
@@ -7,7 +9,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,7 @@ import java.util.TreeMap;
 
 /** Provides typed access to the settings of one host. */
 record OpenStackSettings(Entries entries) {
+    private static final int MAX_USER_DATA = 65535;
 
     Optional<String> text(String name) {
         return Values.textOf(entries, name);
@@ -116,7 +121,50 @@ record OpenStackSettings(Entries entries) {
                         + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
+        problems.addAll(new OpenStackSettings(settings).exceededLimits());
         return problems;
+    }
+
+    /** Returns the complete user data in Base64, as Nova takes it. */
+    String encodedUserData(CloudInit cloudInit) {
+        String text = text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private List<String> exceededLimits() {
+        List<String> problems = new ArrayList<>();
+        Values.textMapOf(entries, "metadata").forEach((key, value) -> {
+            if (!key.matches("[a-zA-Z0-9_:. -]{1,255}")) {
+                problems.add(
+                        "metadata: \"" + key
+                                + "\" is not a valid key. Use up to 255 letters, digits, spaces and the characters - _ : and period.");
+            }
+            if (isTooLong(value)) {
+                problems.add("metadata: the value of \"" + key
+                        + "\" is longer than the 255 bytes that Nova allows. Shorten it.");
+            }
+        });
+        immutableSettings().forEach((name, value) -> {
+            if (isTooLong(value)) {
+                problems.add(
+                        name + " is longer than the 255 bytes that Nova allows in a server's metadata. Shorten it.");
+            }
+        });
+        if (text("user_data").isPresent()) {
+            SshKey sample = SshKey.make("host");
+            if (encodedUserData(new CloudInit("host", user(), sample, sample.publicLine()))
+                            .length()
+                    > MAX_USER_DATA) {
+                problems.add(
+                        "user_data is too large. Nova allows " + MAX_USER_DATA
+                                + " bytes in Base64, including skep's own cloud-config. Shorten it, or let it download the rest.");
+            }
+        }
+        return problems;
+    }
+
+    private static boolean isTooLong(String value) {
+        return value.getBytes(StandardCharsets.UTF_8).length > OpenStackMetadata.MAX_BYTES;
     }
 
     private static boolean isUnset(Entries settings, String name) {

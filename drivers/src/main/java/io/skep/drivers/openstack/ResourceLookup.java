@@ -3,6 +3,7 @@ package io.skep.drivers.openstack;
 import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +22,11 @@ record ResourceLookup(OpenStackClient client) {
                 .filter(image -> text(image, "id").equals(nameOrId)
                         || pattern.matcher(text(image, "name")).matches())
                 .max(Comparator.comparing(image -> text(image, "created")))
-                .orElseThrow(() -> notFound("image", nameOrId, images));
+                .orElseThrow(() -> notFound("image", nameOrId, names(images)));
     }
 
-    /** Returns the configured flavor, or the smallest one with enough CPUs and memory. */
-    JsonNode findFlavor(OpenStackSettings settings) throws RemoteException, InterruptedException {
+    /** Returns the configured flavor, or the smallest one with enough CPUs and memory that can boot the image. */
+    JsonNode findFlavor(OpenStackSettings settings, JsonNode image) throws RemoteException, InterruptedException {
         List<JsonNode> flavors = client.list(ServiceType.COMPUTE, "/flavors/detail", "flavors");
         Optional<String> nameOrId = settings.text("flavor");
         if (nameOrId.isPresent()) {
@@ -34,13 +35,19 @@ record ResourceLookup(OpenStackClient client) {
         return flavors.stream()
                 .filter(flavor -> flavor.path("vcpus").asLong(0) >= settings.cpus()
                         && flavor.path("ram").asLong(0) >= settings.memoryInMegabytes())
-                .min(Comparator.<JsonNode>comparingLong(
-                                flavor -> flavor.path("ram").asLong(0))
+                .filter(flavor -> misfit(settings, flavor, image).isEmpty())
+                // By default, only administrators may boot a flavor without a disk from an image.
+                .min(Comparator.<JsonNode, Boolean>comparing(
+                                flavor -> settings.diskInGigabytes().isEmpty()
+                                        && flavor.path("disk").asLong(0) == 0)
+                        .thenComparingLong(flavor -> flavor.path("ram").asLong(0))
                         .thenComparingLong(flavor -> flavor.path("vcpus").asLong(0))
                         .thenComparingLong(flavor -> flavor.path("disk").asLong(0))
                         .thenComparing(flavor -> text(flavor, "id")))
                 .orElseThrow(() -> notFound(
-                        "flavor", settings.cpus() + " cpus and " + settings.memoryInMegabytes() + " MiB", flavors));
+                        "flavor",
+                        settings.cpus() + " cpus and " + settings.memoryInMegabytes() + " MiB",
+                        names(flavors)));
     }
 
     /** Returns the ID of the configured network, or of the project's only internal network. */
@@ -54,7 +61,7 @@ record ResourceLookup(OpenStackClient client) {
                 .toList();
         if (internal.size() != 1) {
             throw new UserError("Cannot choose a network, because the project has " + internal.size()
-                    + " internal networks. Set network = \"...\" to one of: " + formatNames(networks) + ".");
+                    + " internal networks. Set network = \"...\" to one of: " + formatNames(names(networks)) + ".");
         }
         return text(internal.getFirst(), "id");
     }
@@ -81,27 +88,44 @@ record ResourceLookup(OpenStackClient client) {
                     + " resources. Use one of these IDs instead: " + ids + ".");
         }
         if (matches.isEmpty()) {
-            throw notFound(kind, nameOrId, candidates);
+            throw notFound(kind, nameOrId, names(candidates));
         }
         return matches.getFirst();
     }
 
-    private static UserError notFound(String kind, String nameOrId, List<JsonNode> candidates) {
-        return new UserError("The OpenStack cloud has no " + kind + " \"" + nameOrId + "\". Available: "
-                + formatNames(candidates) + ".");
-    }
-
-    private static String formatNames(List<JsonNode> candidates) {
-        return candidates.isEmpty()
-                ? "none"
-                : candidates.stream()
-                        .map(candidate -> text(candidate, "name"))
-                        .sorted()
-                        .limit(20)
-                        .collect(Collectors.joining(", "));
-    }
-
     private static String text(JsonNode node, String name) {
         return node.path(name).asString("");
+    }
+
+    /** Explains why a server of this flavor cannot boot the image, if it cannot. */
+    static Optional<String> misfit(OpenStackSettings settings, JsonNode flavor, JsonNode image) {
+        String needs = "The image \"" + text(image, "name") + "\" needs ";
+        long memory = image.path("minRam").asLong(0);
+        if (flavor.path("ram").asLong(0) < memory) {
+            return Optional.of(needs + memory + " MiB of memory, more than flavor \"" + text(flavor, "name")
+                    + "\" has. Set a larger flavor.");
+        }
+        long disk = settings.diskInGigabytes().orElse(flavor.path("disk").asLong(0));
+        long minimum = image.path("minDisk").asLong(0);
+        // A flavor's disk of 0 takes the size of the image.
+        return disk > 0 && disk < minimum
+                ? Optional.of(needs + "a disk of " + minimum + " GiB, but would get " + disk
+                        + " GiB. Set disk_size = \"" + minimum + "g\" or more.")
+                : Optional.empty();
+    }
+
+    static UserError notFound(String kind, String value, List<String> names) {
+        return new UserError("The OpenStack cloud has no " + kind + " \"" + value + "\"."
+                + NameSuggester.closest(value, names)
+                        .map(name -> " Did you mean \"" + name + "\"?")
+                        .orElse("") + " Available: " + formatNames(names) + ".");
+    }
+
+    private static List<String> names(List<JsonNode> resources) {
+        return resources.stream().map(resource -> text(resource, "name")).toList();
+    }
+
+    private static String formatNames(List<String> names) {
+        return names.isEmpty() ? "none" : names.stream().sorted().limit(20).collect(Collectors.joining(", "));
     }
 }

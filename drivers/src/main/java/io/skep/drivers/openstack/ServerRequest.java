@@ -7,8 +7,6 @@ import io.skep.drivers.support.HostLabels;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Values;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,14 +29,16 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
         TreeMap<String, Object> server = new TreeMap<>();
         JsonNode image = lookup.findImage(settings.image());
         server.put("name", HostLabels.machineName(tag));
-        server.put("flavorRef", lookup.findFlavor(settings).path("id").asString(""));
+        server.put("flavorRef", lookup.findFlavor(settings, image).path("id").asString(""));
         server.put("networks", List.of(Map.of("port", portId)));
         server.put(
                 "metadata",
                 metadata(tag)
                         .with(Map.of(OpenStackMetadata.HOST_KEY, hostKey.publicLine()))
                         .entries());
-        server.put("user_data", userData(new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey)));
+        server.put(
+                "user_data",
+                settings.encodedUserData(new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey)));
         settings.text("zone").ifPresent(zone -> server.put("availability_zone", zone));
         Values.boolOf(settings.entries(), "config_drive").ifPresent(drive -> server.put("config_drive", drive));
         String imageId = image.path("id").asString("");
@@ -54,7 +54,9 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
 
     /** Describes the shortage of capacity or quota that prevented this server from being created. */
     CapacityShortage shortage(OpenStackCapacityException error) throws RemoteException, InterruptedException {
-        String flavor = lookup.findFlavor(settings).path("name").asString("");
+        String flavor = lookup.findFlavor(settings, lookup.findImage(settings.image()))
+                .path("name")
+                .asString("");
         return error.shortage(flavor, lookup.client().location(), settings.text("zone"));
     }
 
@@ -63,13 +65,9 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
         TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.entries(), "metadata"));
         settings.immutableSettings()
                 .forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING_PREFIX + name, text));
-        metadata.put(OpenStackMetadata.OPEN_PORTS, OpenPorts.encode(settings.openPorts()));
-        return new OpenStackMetadata(metadata).with(OpenStackMetadata.of(tag).entries());
-    }
-
-    private String userData(CloudInit cloudInit) {
-        String text = settings.text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+        return new OpenStackMetadata(metadata)
+                .withOpenPorts(settings.openPorts())
+                .with(OpenStackMetadata.of(tag).entries());
     }
 
     private static Map<String, Object> bootVolume(String image, long gigabytes) {

@@ -50,7 +50,18 @@ final class FakeKeystone {
         }
         String token = "token" + ++logins;
         tokens.add(token);
-        return Map.entry(token, Reply.of(201, "token", Map.of("methods", List.of("password"), "catalog", catalog())));
+        return Map.entry(
+                token,
+                Reply.of(
+                        201,
+                        "token",
+                        Map.of(
+                                "methods",
+                                List.of("password"),
+                                "catalog",
+                                catalog(),
+                                "project",
+                                Map.of("id", "p1", "name", "bees"))));
     }
 
     private static boolean isValidPassword(JsonNode password) {

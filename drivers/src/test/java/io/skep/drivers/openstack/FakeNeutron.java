@@ -188,4 +188,14 @@ final class FakeNeutron {
                     400, "HTTPBadRequest", "Unrecognized attribute(s) '" + String.join(", ", unknown) + "'");
         }
     }
+
+    /** Changes the address of a server's floating IP, and returns whether it has one. */
+    boolean setFloatingAddress(String server, String address) {
+        List<Map<String, Object>> floatingIps = all("floatingip").stream()
+                .filter(ip -> server.equals(
+                        objects.getOrDefault(text(ip, "port_id"), Map.of()).get("device_id")))
+                .toList();
+        floatingIps.forEach(ip -> ip.put("floating_ip_address", address));
+        return !floatingIps.isEmpty();
+    }
 }

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -29,13 +31,16 @@ final class FakeNova {
             "security_groups",
             "adminPass");
     private static final int PAGE_SIZE = 2;
+    static final int DEFAULT_QUOTA = 10;
 
     final Map<String, Map<String, Object>> servers = new TreeMap<>();
     final List<JsonNode> createRequests = new ArrayList<>();
     private final FakeNeutron neutron;
     private final Map<String, Integer> readCounts = new TreeMap<>();
-    int quota = 10;
+    int quota = DEFAULT_QUOTA;
     String fault = "";
+    boolean changesAddressOnStart;
+    final Set<String> keyPairs = new TreeSet<>();
     private int lastId;
 
     FakeNova(FakeNeutron neutron) {
@@ -51,6 +56,19 @@ final class FakeNova {
             case "POST /servers/*/metadata" ->
                 updateMetadata(request.id(), request.body().path("metadata"));
             case "POST /servers/*/action" -> runAction(request.id(), request.body());
+            case "DELETE /os-keypairs/*" -> {
+                if (!keyPairs.remove(request.id())) {
+                    throw Reply.novaError(404, "itemNotFound", "Keypair " + request.id() + " not found");
+                }
+                yield Reply.empty(202);
+            }
+            case "GET /os-availability-zone" ->
+                Reply.of(
+                        200,
+                        "availabilityZoneInfo",
+                        Stream.of("north-1", "north-2")
+                                .map(zone -> Map.of("zoneName", zone, "zoneState", Map.of("available", true)))
+                                .toList());
             case "GET /flavors/detail" ->
                 Reply.of(
                         200,
@@ -66,7 +84,9 @@ final class FakeNova {
                         List.of(
                                 image("i1", "debian-13-a", "2026-01-01T00:00:00Z"),
                                 image("i2", "debian-13-b", "2026-06-01T00:00:00Z"),
-                                image("i3", "windows", "2026-07-01T00:00:00Z")));
+                                Map.of(
+                                        "id", "i3", "name", "windows", "status", "ACTIVE", "minRam", 2048, "minDisk",
+                                        10)));
             default -> throw new AssertionError("unexpected Nova request: " + request);
         };
     }
@@ -123,12 +143,10 @@ final class FakeNova {
             throw Reply.novaError(
                     400, "badRequest", "Additional properties are not allowed (" + unknown + " were unexpected)");
         }
-        if (server.path("user_data").asString("").length() > 65535
-                || server.path("metadata")
-                        .valueStream()
-                        .anyMatch(value -> value.asString("").length() > 255)) {
+        if (server.path("user_data").asString("").length() > 65535) {
             throw Reply.novaError(400, "badRequest", "Invalid input: too long");
         }
+        Map<String, Object> metadata = toStringMap(server.path("metadata"));
         if (servers.size() >= quota) {
             throw Reply.novaError(
                     403,
@@ -140,12 +158,16 @@ final class FakeNova {
         String address =
                 neutron.attachPort(server.path("networks").path(0).path("port").asString(""), id);
         TreeMap<String, Object> stored = new TreeMap<>(Map.of(
-                "id", id,
-                "name", server.path("name").asString(),
-                "status", fault.isEmpty() ? "BUILD" : "ERROR",
-                "metadata", toStringMap(server.path("metadata")),
+                "id",
+                id,
+                "name",
+                server.path("name").asString(),
+                "status",
+                fault.isEmpty() ? "BUILD" : "ERROR",
+                "metadata",
+                metadata,
                 "addresses",
-                        Map.of("inner", List.of(Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", "fixed")))));
+                Map.of("inner", List.of(Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", "fixed")))));
         if (!fault.isEmpty()) {
             stored.put("fault", Map.of("code", 500, "message", fault));
         }
@@ -162,6 +184,11 @@ final class FakeNova {
         TreeMap<String, Object> texts = new TreeMap<>();
         metadata.properties()
                 .forEach(entry -> texts.put(entry.getKey(), entry.getValue().asString()));
+        texts.forEach((key, value) -> {
+            if (!key.matches("[a-zA-Z0-9_:. -]{1,255}") || value.toString().length() > 255) {
+                throw Reply.novaError(400, "badRequest", "Invalid input for field/attribute " + key);
+            }
+        });
         return texts;
     }
 
@@ -182,6 +209,9 @@ final class FakeNova {
             throw Reply.novaError(409, "conflictingRequest", "Cannot '" + actionName + "' instance " + id + " now");
         }
         server(id).put("status", actionName.equals("os-stop") ? "SHUTOFF" : "ACTIVE");
+        if (changesAddressOnStart && actionName.equals("os-start")) {
+            neutron.setFloatingAddress(id, "192.0.2." + ++lastId);
+        }
         return Reply.empty(202);
     }
 

@@ -2,18 +2,22 @@ package io.skep.drivers.openstack;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.contract.MockCloud;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
 
 /** An in-process HTTP mock of an OpenStack cloud. It rejects anything outside the published API references. */
-final class FakeOpenStack implements AutoCloseable {
+public final class FakeOpenStack implements MockCloud {
 
     private final HttpServer server;
     final FakeKeystone keystone;
@@ -24,10 +28,18 @@ final class FakeOpenStack implements AutoCloseable {
     /** The request line whose next response is dropped after the request has been processed. */
     volatile String dropResponseTo = "";
 
-    FakeOpenStack() throws IOException {
+    /** The request line that the cloud's policy forbids. */
+    volatile String forbidden = "";
+
+    final OpenStackFaults faults;
+    private volatile Optional<Guests> guests = Optional.empty();
+    private final Map<String, String> guestNames = new ConcurrentHashMap<>();
+
+    public FakeOpenStack() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         keystone = new FakeKeystone(url());
+        faults = new OpenStackFaults(nova, keystone);
         server.createContext("/v3/auth/tokens", this::login);
         server.createContext("/compute/v2.1", exchange -> serve(exchange, "/compute/v2.1"));
         server.createContext("/network/v2.0", exchange -> serve(exchange, "/network/v2.0"));
@@ -38,19 +50,122 @@ final class FakeOpenStack implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    Map<String, String> environment() {
+    @Override
+    public Map<String, String> environment() {
         TreeMap<String, String> environment = new TreeMap<>(FakeKeystone.ENVIRONMENT);
         environment.put("OS_AUTH_URL", url() + "/v3");
         environment.put("OS_REGION_NAME", "north");
         return environment;
     }
 
-    /** Counts the resources that topologies have created. */
-    int countResources() {
-        return nova.servers.size()
-                + neutron.all("port").size()
-                + neutron.all("floatingip").size()
-                + neutron.all("security_group").size();
+    @Override
+    public int objects() {
+        synchronized (faults) {
+            return nova.servers.size()
+                    + neutron.all("port").size()
+                    + neutron.all("floatingip").size()
+                    + neutron.all("security_group").size()
+                    + nova.keyPairs.size();
+        }
+    }
+
+    @Override
+    public void runMachinesOn(Guests guests) {
+        this.guests = Optional.of(guests);
+    }
+
+    /** Adds a running server and its key pair as Docker Machine creates them, and returns the server's ID. */
+    public String addExternalMachine(String name, String keyPair, Guests.Addresses addresses) {
+        String id = "external-" + name;
+        synchronized (faults) {
+            nova.keyPairs.add(keyPair);
+            nova.servers.put(
+                    id,
+                    new TreeMap<>(Map.of(
+                            "id",
+                            id,
+                            "name",
+                            name,
+                            "status",
+                            "ACTIVE",
+                            "metadata",
+                            Map.of(),
+                            "addresses",
+                            Map.of(
+                                    "inner",
+                                    List.of(
+                                            address(addresses.privateAddress(), "fixed"),
+                                            address(addresses.publicAddress(), "floating"))))));
+        }
+        return id;
+    }
+
+    private static Map<String, Object> address(String address, String type) {
+        return Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", type);
+    }
+
+    private void serve(HttpExchange exchange, String prefix) throws IOException {
+        String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Auth-Token"))
+                .orElse("");
+        FakeOpenStackRequest request = FakeOpenStackRequest.read(exchange, prefix);
+        Reply reply;
+        byte[] content;
+        boolean drop = false;
+        List<String> deleted;
+        synchronized (faults) {
+            try {
+                faults.admit();
+                if (!keystone.tokens.contains(token)) {
+                    throw Reply.keystoneError(
+                            401, "Unauthorized", "The request you have made requires authentication.");
+                }
+                requestLines.add(request.requestLine());
+                if (request.requestLine().equals(forbidden)) {
+                    throw Reply.novaError(403, "forbidden", "Policy doesn't allow this to be performed.");
+                }
+                reply = faults.distort(
+                        request, prefix.startsWith("/network") ? neutron.handle(request) : nova.handle(request));
+                drop = faults.dropsResponseTo(request);
+            } catch (Reply.ApiError e) {
+                reply = e.reply;
+            }
+            // Serialize under the lock: the reply refers to maps that the next request may modify.
+            content = serialize(reply);
+            deleted = guestNames.keySet().stream()
+                    .filter(id -> !nova.servers.containsKey(id))
+                    .toList();
+        }
+        for (String id : deleted) {
+            Optional.ofNullable(guestNames.remove(id)).ifPresent(guests.orElseThrow()::remove);
+        }
+        if (guests.isPresent() && request.requestLine().equals("POST /servers") && reply.status() == 202) {
+            boot(
+                    FakeOpenStackRequest.JSON.readTree(content).at("/server/id").asString(),
+                    request.body().path("server"));
+        }
+        if (drop || request.requestLine().equals(dropResponseTo)) {
+            dropResponseTo = "";
+            exchange.close();
+            return;
+        }
+        if (reply.status() == 429) {
+            exchange.getResponseHeaders().add("Retry-After", Long.toString(OpenStackFaults.RETRY_AFTER.toSeconds()));
+        }
+        send(exchange, reply.status(), content);
+    }
+
+    private void boot(String id, JsonNode request) {
+        String name = request.path("name").asString();
+        Guests.Addresses addresses = guests.orElseThrow()
+                .boot(name, Base64.getDecoder().decode(request.path("user_data").asString("")));
+        guestNames.put(id, name);
+        synchronized (faults) {
+            // Without a floating IP, skep connects to the fixed address.
+            String fixed = neutron.setFloatingAddress(id, addresses.publicAddress())
+                    ? addresses.privateAddress()
+                    : addresses.publicAddress();
+            nova.server(id).put("addresses", Map.of("inner", List.of(address(fixed, "fixed"))));
+        }
     }
 
     private void login(HttpExchange exchange) throws IOException {
@@ -62,37 +177,6 @@ final class FakeOpenStack implements AutoCloseable {
         } catch (Reply.ApiError e) {
             send(exchange, e.reply);
         }
-    }
-
-    private void serve(HttpExchange exchange, String prefix) throws IOException {
-        String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Auth-Token"))
-                .orElse("");
-        if (!keystone.tokens.contains(token)) {
-            send(
-                    exchange,
-                    Reply.keystoneError(401, "Unauthorized", "The request you have made requires authentication.")
-                            .reply);
-            return;
-        }
-        FakeOpenStackRequest request = FakeOpenStackRequest.read(exchange, prefix);
-        requestLines.add(request.requestLine());
-        Reply reply;
-        byte[] content;
-        synchronized (this) {
-            try {
-                reply = prefix.startsWith("/network") ? neutron.handle(request) : nova.handle(request);
-            } catch (Reply.ApiError e) {
-                reply = e.reply;
-            }
-            // Serialize under the lock: the reply refers to maps that the next request may modify.
-            content = serialize(reply);
-        }
-        if (request.requestLine().equals(dropResponseTo)) {
-            dropResponseTo = "";
-            exchange.close();
-            return;
-        }
-        send(exchange, reply.status(), content);
     }
 
     private static void send(HttpExchange exchange, Reply reply) throws IOException {

@@ -7,6 +7,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
@@ -16,7 +17,6 @@ import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -48,9 +47,8 @@ import tools.jackson.databind.JsonNode;
  */
 class OpenStackDriverTest extends PoweredContract {
 
-    private static final RetryPolicy NO_DELAY = RetryPolicy.ofAttempts(10, Duration.ZERO);
-
     private final FakeOpenStack cloud = new FakeOpenStack();
+    private final OpenStackTiming timing = new OpenStackTiming(cloud.faults.time, cloud.faults.time);
 
     OpenStackDriverTest() throws IOException {}
 
@@ -61,17 +59,22 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new OpenStackDriver(cloud.environment(), JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
+        return new OpenStackDriver(cloud.environment(), JdkHttpTransport.forCloud(Optional.empty()), timing);
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
-        return new OpenStackDriver(cloud.environment(), new DyingTransport(mutations), NO_DELAY);
+        return new OpenStackDriver(cloud.environment(), new DyingTransport(mutations), timing);
     }
 
     @Override
     protected int objects() {
-        return cloud.countResources();
+        return cloud.objects();
+    }
+
+    @Override
+    protected Optional<CloudFaults> faults() {
+        return Optional.of(cloud.faults);
     }
 
     @Override
@@ -234,7 +237,7 @@ class OpenStackDriverTest extends PoweredContract {
                 "OS_APPLICATION_CREDENTIAL_ID", "app1",
                 "OS_APPLICATION_CREDENTIAL_SECRET", "app-secret",
                 "OS_REGION_NAME", "north");
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), timing);
         assertThat(driver.find(sites().site(settings()), sites().tag("alpha"))).isEmpty();
         assertThat(cloud.keystone.logins).isEqualTo(1);
     }
@@ -260,7 +263,7 @@ class OpenStackDriverTest extends PoweredContract {
         Path secure = Files.writeString(
                 config.resolve("secure.yaml"), "clouds: { hive: { auth: { password: s3cret-word } } }");
         Map<String, String> environment = new TreeMap<>(Map.of("HOME", home.toString(), "OS_CLOUD", "hive"));
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), timing);
 
         assertThat(driver.create(sites().site(settings()), sites().tag("alpha")).ready())
                 .isTrue();
@@ -276,7 +279,7 @@ class OpenStackDriverTest extends PoweredContract {
     void reports_a_wrong_password_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("OS_PASSWORD", "wrong-word");
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NO_DELAY);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), timing);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("rejected the credentials")

@@ -1,0 +1,97 @@
+package io.skep.drivers.openstack;
+
+import io.skep.drivers.CloudAccount;
+import io.skep.drivers.openstack.OpenStackClient.ServiceType;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Checks with read-only requests that a project can create a host with the given settings. */
+record OpenStackAccountCheck(OpenStackClient client, OpenStackSettings settings) {
+    private interface Check {
+        void run() throws RemoteException, InterruptedException;
+    }
+
+    CloudAccount run() throws RemoteException, InterruptedException {
+        String project = authenticate();
+        client.checkRegion();
+        ResourceLookup lookup = new ResourceLookup(client);
+        List<String> warnings = new ArrayList<>();
+        warnIfDenied("image and flavor", warnings, () -> checkImageAndFlavor(lookup, warnings));
+        warnIfDenied("zone", warnings, this::checkZone);
+        warnIfDenied("networks and security groups", warnings, () -> checkNetworking(lookup));
+        return new CloudAccount(project, warnings);
+    }
+
+    private String authenticate() throws RemoteException, InterruptedException {
+        try {
+            return client.describeProject();
+        } catch (OpenStackApiException e) {
+            if (e.status() == 401) {
+                throw new UserError(e.getMessage() + " " + KeystoneCredentials.SETUP_ADVICE, e);
+            }
+            throw e;
+        }
+    }
+
+    private static void warnIfDenied(String subject, List<String> warnings, Check check)
+            throws RemoteException, InterruptedException {
+        try {
+            check.run();
+        } catch (OpenStackApiException e) {
+            if (e.status() != 403) {
+                throw e;
+            }
+            warnings.add("skep could not check the " + subject + ". " + e.getMessage());
+        }
+    }
+
+    private void checkImageAndFlavor(ResourceLookup lookup, List<String> warnings)
+            throws RemoteException, InterruptedException {
+        JsonNode image =
+                settings.text("image").isPresent() ? lookup.findImage(settings.image()) : MissingNode.getInstance();
+        JsonNode flavor = lookup.findFlavor(settings, image);
+        Optional<String> misfit = ResourceLookup.misfit(settings, flavor, image);
+        if (misfit.isPresent()) {
+            throw new UserError(misfit.get());
+        }
+        if (flavor.path("disk").asLong(0) == 0 && settings.diskInGigabytes().isEmpty()) {
+            warnings.add("Flavor \"" + flavor.path("name").asString("")
+                    + "\" has no disk, so most clouds boot it only from a volume. Set disk_size.");
+        }
+    }
+
+    private void checkZone() throws RemoteException, InterruptedException {
+        // An administrator may append a compute host to the zone, as in nova:compute-1.
+        Optional<String> zone =
+                settings.text("zone").map(text -> text.replaceFirst(":.*", "")).filter(name -> !name.isEmpty());
+        if (zone.isEmpty()) {
+            return;
+        }
+        List<String> zones = client.list(ServiceType.COMPUTE, "/os-availability-zone", "availabilityZoneInfo").stream()
+                .filter(info -> info.path("zoneState").path("available").asBoolean(true))
+                .map(info -> info.path("zoneName").asString(""))
+                .toList();
+        if (!zones.contains(zone.get())) {
+            throw ResourceLookup.notFound("zone", zone.get(), zones);
+        }
+    }
+
+    private void checkNetworking(ResourceLookup lookup) throws RemoteException, InterruptedException {
+        // An absent network may only be unknown yet, so the default is not checked.
+        if (settings.text("network").isPresent()) {
+            lookup.findNetworkId(settings.text("network"));
+        }
+        Optional<String> pool = settings.text("floating_pool");
+        if (pool.isPresent()) {
+            lookup.findFloatingPoolId(pool.get());
+        }
+        for (String group : settings.securityGroups()) {
+            lookup.findSecurityGroupId(group);
+        }
+    }
+}
