@@ -78,6 +78,7 @@ public interface Driver {
      * creates. Settings that are sensitive or not known yet are absent.
      *
      * @return the account that would be billed, or empty if this driver's hosts cost nothing
+     * @throws DriverUnavailableException if there are no credentials, which does not stop a plan
      * @throws io.skep.plans.failure.UserError if creation is certain to fail; the message says what to change
      */
     default Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
  */
 public record Site(Ownership owner, Path folder, Path ownFolder, Entries settings, Consumer<String> lines) {
 
-    /** Returns a site for read-only calls. Progress messages are discarded. */
+    /** Returns a site for read-only calls. */
     public static Site of(ReadContext context, Entries settings) {
-        return new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, line -> {});
+        return new Site(context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
     }
 
     /** Returns a site for applying changes, with secrets resolved. */

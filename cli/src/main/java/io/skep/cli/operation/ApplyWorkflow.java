@@ -84,6 +84,7 @@ public final class ApplyWorkflow {
             session.reporter().hint("The plan has changes, but -expect-no-changes is set. Nothing was changed.");
             return ExitCode.CHANGES;
         }
+        checkAccounts(plan, loaded.resolver());
         String operation = destroy ? "destroy" : "apply";
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
@@ -101,6 +102,7 @@ public final class ApplyWorkflow {
      */
     public ExitCode apply(Plan plan, ValueResolver resolver, String operation) throws InterruptedException {
         session.requireKeys(plan);
+        checkAccounts(plan, resolver);
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
         if (!autoApprove && !localChanges.confirm(session.skep().context(), outputOptions)) {
@@ -149,6 +151,12 @@ public final class ApplyWorkflow {
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             Preflight preflight = localChanges.asPreflightBefore(preflight(interruptHandler), session.reporter());
             return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan);
+        }
+    }
+
+    private void checkAccounts(Plan plan, ValueResolver resolver) throws InterruptedException {
+        if (runPreflight) {
+            session.checkAccounts(plan, resolver);
         }
     }
 

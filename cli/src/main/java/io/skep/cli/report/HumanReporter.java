@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import java.util.SortedSet;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
@@ -92,6 +93,12 @@ public final class HumanReporter implements Reporter {
     @Override
     public void costs(FleetCost cost) {
         display.print(CostView.render(cost, style));
+    }
+
+    @Override
+    public void account(String description, SortedSet<String> hosts) {
+        display.print((hosts.size() == 1 ? "1 new host" : hosts.size() + " new hosts") + " will be billed to "
+                + style.bold(description) + ".");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import java.util.SortedSet;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
@@ -56,6 +57,14 @@ public final class JsonReporter implements Reporter {
     @Override
     public void costs(FleetCost cost) {
         output.printMessage(CostView.summary(cost), "costs", JsonWriter.object().with("costs", CostJson.of(cost)));
+    }
+
+    @Override
+    public void account(String description, SortedSet<String> hosts) {
+        output.printMessage(
+                "New hosts will be billed to " + description,
+                "account",
+                JsonWriter.object().with("account", description).with("hosts", List.copyOf(hosts)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import java.util.SortedSet;
 import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
@@ -37,6 +38,9 @@ public interface Reporter extends AutoCloseable {
 
     /** Reports the cost of the hosts in the plan that was just reported. */
     void costs(FleetCost cost);
+
+    /** Reports an account that would be billed for the given new hosts. */
+    void account(String description, SortedSet<String> hosts);
 
     /** Announces that a plan is about to be applied. A saved plan is applied without being reported first. */
     void applyStarted(Plan plan);

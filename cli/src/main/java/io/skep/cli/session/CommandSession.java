@@ -1,5 +1,7 @@
 package io.skep.cli.session;
 
+import io.skep.plans.failure.PreflightFailure;
+import io.skep.drivers.host.AccountCheck;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
@@ -120,6 +122,21 @@ public final class CommandSession implements AutoCloseable {
     public void show(Plan plan, SortedMap<String, Value> outputs) {
         reporter.plan(plan, outputs);
         prices.ifPresent(priceList -> reporter.costs(FleetCost.of(plan, store().load(), priceList)));
+    }
+
+    /**
+     * Checks that the clouds can create the plan's new hosts, and reports the accounts that would be billed.
+     *
+     * @throws PreflightFailure if a host certainly cannot be created
+     */
+    public void checkAccounts(Plan plan, ValueResolver resolver) throws InterruptedException {
+        AccountCheck check = AccountCheck.of(plan, operationContext(resolver, reporter.display()));
+        check.hostsByAccount().forEach(reporter::account);
+        reporter.diagnostics(check.diagnostics(), Sources.NONE);
+        if (check.hasErrors()) {
+            throw new PreflightFailure("This plan would fail, for the reasons above. Nothing was changed."
+                    + " If a check is wrong, run the command again with -skip-preflight.");
+        }
     }
 
     public SkepCommand skep() {

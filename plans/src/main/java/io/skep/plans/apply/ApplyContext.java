@@ -43,6 +43,7 @@ public interface ApplyContext extends ReadContext {
     String stepId();
 
     /** Reports a line of progress to the user. The line must not contain secrets. */
+    @Override
     void progress(String line);
 
     /**

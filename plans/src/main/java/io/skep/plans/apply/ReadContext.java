@@ -28,6 +28,9 @@ public interface ReadContext {
     /** Returns the directory in which skep stores its own files for this topology, such as keys and caches. */
     Path dataDirectory();
 
+    /** Tells the user why a read is taking long. The line must not contain secrets. */
+    default void progress(String line) {}
+
     /** Returns the current time. */
     Instant now();
 

@@ -43,6 +43,9 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--destroy", description = "Plan to destroy everything.")
     private boolean destroy;
 
+    @Option(names = "--skip-preflight", description = "Do not check the credentials and settings of new cloud hosts.")
+    private boolean skipPreflight;
+
     @Override
     public Integer call() throws Exception {
         return options.run(session -> session.withTopology((topology, loaded) -> plan(session, topology, loaded)));
@@ -58,6 +61,9 @@ public final class PlanCommand implements Callable<Integer> {
         SortedMap<String, Value> priorOutputs = session.priorOutputs();
         boolean unchanged = PlanView.hasNoChanges(plan, priorOutputs);
         session.show(plan, priorOutputs);
+        if (!skipPreflight) {
+            session.checkAccounts(plan, loaded.resolver());
+        }
         Optional<Path> file = Optional.ofNullable(out);
         file.ifPresent(path -> PlanFile.write(
                 options.skep().directory().resolve(path),

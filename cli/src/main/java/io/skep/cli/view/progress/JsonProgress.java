@@ -154,6 +154,7 @@ public final class JsonProgress implements ProgressDisplay {
                         JsonWriter.object().with("step", step.title()));
             case Event.ChangeCompleted(Address address, String _) ->
                 printHook("info", "apply_complete", address, "done", JsonWriter.object());
+            case Event.ReadProgress(String line) -> writeLine("info", line, "log", JsonWriter.object());
             case Event.Stopping(int stillRunning) ->
                 writeLine("warn", "Stopping. Steps still running: " + stillRunning, "log", JsonWriter.object());
         }

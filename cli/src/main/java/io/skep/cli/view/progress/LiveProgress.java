@@ -49,6 +49,7 @@ public final class LiveProgress implements ProgressDisplay {
                 messages.persistentLine(progress).ifPresent(this::draw);
             case Event.StepCompleted completed -> draw(messages.completed(completed));
             case Event.StepFailed failed -> draw(messages.failed(failed));
+            case Event.ReadProgress(String line) -> draw(line);
             case Event.Stopping stopping -> draw(messages.stopping(stopping));
         }
     }

@@ -38,6 +38,7 @@ public final class PlainProgress implements ProgressDisplay {
             case Event.StepStarted started -> printLine(messages.started(started));
             case Event.StepCompleted completed -> printLine(messages.completed(completed));
             case Event.StepFailed failed -> printLine(messages.failed(failed));
+            case Event.ReadProgress(String line) -> printLine(line);
             case Event.Stopping stopping -> printLine(messages.stopping(stopping));
         }
     }

@@ -50,7 +50,7 @@ final class RunningSteps {
                 steps.computeIfPresent(id, (_, running) -> running.withOutput(TextSanitizer.lastLine(line)));
             case Event.StepCompleted(String id, Step _, Duration _) -> steps.remove(id);
             case Event.StepFailed(String id, Step _, String _, Duration _) -> steps.remove(id);
-            case Event.ChangeCompleted _, Event.Stopping _ -> {}
+            case Event.ChangeCompleted _, Event.ReadProgress _, Event.Stopping _ -> {}
         }
     }
 

@@ -1,5 +1,6 @@
 package io.skep.plans.core.refresh;
 
+import io.skep.plans.core.runtime.Event;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
@@ -52,6 +53,11 @@ public record RefreshView(
     @Override
     public Path dataDirectory() {
         return context.dataDirectory();
+    }
+
+    @Override
+    public void progress(String line) {
+        context.listener().onEvent(new Event.ReadProgress(line));
     }
 
     @Override

@@ -28,6 +28,9 @@ public sealed interface Event {
     /** The planned change to a resource is complete. {@code symbol} is the symbol of that change. */
     record ChangeCompleted(Address address, String symbol) implements Event {}
 
+    /** A read is taking long, for the reason in {@code line}. */
+    record ReadProgress(String line) implements Event {}
+
     /** The user requested a stop. The running steps finish, and no new step starts. */
     record Stopping(int runningSteps) implements Event {}
 }
