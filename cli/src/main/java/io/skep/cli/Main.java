@@ -1,5 +1,7 @@
 package io.skep.cli;
 
+import io.skep.plans.failure.UserError;
+import java.util.Optional;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
@@ -45,6 +47,21 @@ public final class Main {
 
     /** Runs a command in the given context and returns its numeric {@link ExitCode}. */
     public static int run(List<String> args, CommandContext context) {
+        Optional<DebugLogOutput> log;
+        try {
+            log = DebugLogOutput.start(context.environment(), context.err());
+        } catch (UserError e) {
+            context.err().println("Error: " + e.getMessage());
+            return ExitCode.FAILED.number();
+        }
+        try {
+            return runCommand(args, context);
+        } finally {
+            log.ifPresent(DebugLogOutput::close);
+        }
+    }
+
+    private static int runCommand(List<String> args, CommandContext context) {
         OptionalInt machineExitCode = MachineEntryPoint.run(args, context);
         if (machineExitCode.isPresent()) {
             return machineExitCode.getAsInt();

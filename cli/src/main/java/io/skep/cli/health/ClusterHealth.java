@@ -1,5 +1,6 @@
 package io.skep.cli.health;
 
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
@@ -31,7 +32,6 @@ import java.util.stream.Collectors;
  * docs/architecture.md}).
  */
 public record ClusterHealth(State state, ReadContext context) {
-    private static final int PARALLELISM = 16;
     private static final String REPAIR_HINT = "Run `skep plan` to see how apply would repair it";
 
     /** Returns all problems with hosts, engines, nodes and services, except for unreachable hosts. */
@@ -64,18 +64,7 @@ public record ClusterHealth(State state, ReadContext context) {
     public List<Finding> checkNetworking() throws InterruptedException {
         List<Address> hosts =
                 createdHosts().stream().filter(this::isEngineRunning).toList();
-        try (ExecutorService executor =
-                Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory())) {
-            List<Finding> findings = new ArrayList<>();
-            for (Future<Optional<Finding>> future : executor.invokeAll(hosts.stream()
-                    .<Callable<Optional<Finding>>>map(host -> () -> checkNetworking(host))
-                    .toList())) {
-                future.get().ifPresent(findings::add);
-            }
-            return findings;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the networking check failed", e.getCause());
-        }
+        return FanOut.map(hosts, this::checkNetworking).stream().flatMap(Optional::stream).toList();
     }
 
     private Optional<Finding> checkNetworking(Address host) throws InterruptedException {

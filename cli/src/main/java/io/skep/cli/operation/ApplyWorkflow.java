@@ -69,6 +69,14 @@ public final class ApplyWorkflow {
 
     public ExitCode planAndApply(Topology topology, LoadedTopology loaded, boolean destroy)
             throws InterruptedException {
+        // Without a prompt, the apply follows the plan at once, so one lock and one refresh serve both.
+        return autoApprove
+                ? session.underLock("apply", () -> showAndApply(topology, loaded, destroy))
+                : showAndApply(topology, loaded, destroy);
+    }
+
+    private ExitCode showAndApply(Topology topology, LoadedTopology loaded, boolean destroy)
+            throws InterruptedException {
         Optional<Plan> planned = session.plan(topology, loaded, destroy);
         if (planned.isEmpty()) {
             return session.planFailureExitCode();
@@ -150,7 +158,7 @@ public final class ApplyWorkflow {
                 new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             Preflight preflight = localChanges.asPreflightBefore(preflight(interruptHandler), session.reporter());
-            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan);
+            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan, session.refreshUnderLock());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.skep.cli.session;
 
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.drivers.host.AccountCheck;
 import io.skep.cli.components.Components;
@@ -63,6 +65,8 @@ public final class CommandSession implements AutoCloseable {
     private final RejectionTracker rejectionTracker;
     private final StateLocalizer stateLocalizer;
     private boolean policyViolated;
+    private Optional<StateStore> lockedStore = Optional.empty();
+    private Optional<RefreshSnapshot> refreshUnderLock = Optional.empty();
     private SortedMap<String, Value> priorOutputs = new TreeMap<>();
     private Optional<BackendConfig> backend = Optional.empty();
     private Optional<PriceList> prices = Optional.empty();
@@ -263,7 +267,33 @@ public final class CommandSession implements AutoCloseable {
                 options.lock().timeout());
     }
 
+    /** Runs an action under one state lock, which the operations that it starts then share. */
+    public ExitCode underLock(String operation, LockedAction action) throws InterruptedException {
+        StateStore store = store();
+        try (StateLock _ = store.lock(operation, options.lock().timeout())) {
+            lockedStore = Optional.of(DecoratedStore.unlocked(store));
+            return action.run();
+        } finally {
+            lockedStore = Optional.empty();
+            refreshUnderLock = Optional.empty();
+        }
+    }
+
+    /** An action that runs while the session holds the state lock. */
+    @FunctionalInterface
+    public interface LockedAction {
+        ExitCode run() throws InterruptedException;
+    }
+
+    /** Returns the refresh of the latest plan, if that plan was created under the lock that the session still holds. */
+    public Optional<RefreshSnapshot> refreshUnderLock() {
+        return refreshUnderLock;
+    }
+
     public StateStore store() {
+        if (lockedStore.isPresent()) {
+            return lockedStore.get();
+        }
         StateStore store = stateLocalizer.wrap(backend().store());
         return options.lock().isLockEnabled() ? store : DecoratedStore.unlocked(store);
     }
@@ -290,7 +320,7 @@ public final class CommandSession implements AutoCloseable {
     public Optional<Plan> plan(Topology topology, LoadedTopology loaded, PlanOptions planOptions)
             throws InterruptedException {
         OperationContext operationContext = operationContext(loaded.resolver(), reporter.display());
-        PlanResult result = new PlanOperation(operationContext).run(topology, planOptions);
+        PlanResult result = new PlanOperation(operationContext).run(topology, planOptions, refresh -> refreshUnderLock = lockedStore.map(_ -> refresh));
         priorOutputs = result.priorOutputs();
         operationContext.store().warnings().forEach(warning -> reporter.hint("Warning: " + warning));
         if (result.plan().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.skep.plans.http;
 
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,7 +78,13 @@ public final class JdkHttpTransport implements HttpTransport {
                         .timeout(timeout)
                         .build())
                 .orElse(request);
-        return client().send(timedRequest, handler);
+        // The query is left out: a signed URL carries its credentials there.
+        try (DebugLog.Call call = DebugLog.start(
+                "http", String.valueOf(request.uri().getHost()), request.method() + " " + request.uri().getRawPath())) {
+            HttpResponse<T> response = client().send(timedRequest, handler);
+            call.ended("status " + response.statusCode());
+            return response;
+        }
     }
 
     private synchronized HttpClient client() {

@@ -1,5 +1,6 @@
 package io.skep.plans.local;
 
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.CommandResult;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -58,6 +59,16 @@ public record LocalProcess(
      * @throws IOException if the program cannot be started, or succeeds without reading all of its input
      */
     public CommandResult run() throws IOException, InterruptedException {
+        // Later arguments are left out: those of a program that the user configured may hold anything.
+        String request = String.join(" ", args.subList(0, Math.min(2, args.size())));
+        try (DebugLog.Call call = DebugLog.start("exec", "localhost", request)) {
+            CommandResult result = runProcess();
+            call.ended("exit " + result.exitCode());
+            return result;
+        }
+    }
+
+    private CommandResult runProcess() throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(args);
         directory.ifPresent(path -> builder.directory(path.toFile()));
         Process process = builder.start();

@@ -1,5 +1,6 @@
 package io.skep.plans.remote;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,15 @@ public interface ReadOnlyConnection {
 
     /** Reads a remote file as root. Returns empty if the file does not exist. */
     Optional<byte[]> download(String path) throws RemoteException, InterruptedException;
+
+    /**
+     * Returns a connection that answers these read-only commands and downloads from one snapshot, which it may take in a
+     * single round trip. Anything else goes to the host. Use the result only for as long as the snapshot may be old.
+     */
+    default ReadOnlyConnection prefetch(List<Command> queries, List<String> paths)
+            throws RemoteException, InterruptedException {
+        return this;
+    }
 
     /**
      * Opens a stream to a Unix socket on the host, as a user with access to it. Only {@code swarm.engineapi} calls

@@ -18,6 +18,19 @@ public interface RemoteStream extends AutoCloseable {
         return false;
     }
 
+    /** Returns whether an earlier caller used this stream and {@linkplain #release released} it. */
+    default boolean isReused() {
+        return false;
+    }
+
+    /**
+     * Ends the caller's use of a stream on which no exchange is in progress, so that the connection may hand it to the
+     * next caller that dials the same socket. Call either this or {@link #close}.
+     */
+    default void release() throws IOException {
+        close();
+    }
+
     @Override
     void close() throws IOException;
 }

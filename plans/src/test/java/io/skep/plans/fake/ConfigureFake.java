@@ -1,5 +1,6 @@
 package io.skep.plans.fake;
 
+import io.skep.plans.text.value.Values;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -20,6 +21,12 @@ record ConfigureFake(
     @Override
     public String title() {
         return "Dress " + address;
+    }
+
+    /** An object with the color {@code patient} only waits. */
+    @Override
+    public boolean isPassive() {
+        return spec.get("color").equals(Values.text("patient"));
     }
 
     @Override

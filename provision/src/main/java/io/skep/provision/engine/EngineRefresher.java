@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import io.skep.plans.remote.Command;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
@@ -51,12 +52,25 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
             case Observed.Present _ -> {
                 String name = Values.textOf(context.outputs(address), "name").orElse(address.label());
                 try {
-                    yield refresh(context.connectReadOnly(address), name);
+                    yield refresh(prefetch(context.connectReadOnly(address)), name);
                 } catch (RemoteException | UserError failure) {
                     yield new Observed.Unreachable(failureMessage(name, failure));
                 }
             }
         };
+    }
+
+    /** Reads what every refresh needs in one round trip. A read that is not listed here costs another. */
+    private ReadOnlyConnection prefetch(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        List<Command> queries = new ArrayList<>(List.of(EngineStatusReader.COMMAND, HostFacts.COMMAND));
+        if (!(managedAttributes().get(EngineSpec.USERS) instanceof Value.Nothing)) {
+            queries.add(DockerGroup.READ_MEMBERS);
+        }
+        List<String> paths = new ArrayList<>(EngineFiles.READ_PATHS);
+        paths.add(Rootless.MARKER_FILE);
+        ReadOnlyConnection snapshot = host.prefetch(queries, paths);
+        HostFacts.readThrough(host, snapshot);
+        return snapshot;
     }
 
     private Observed refresh(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {

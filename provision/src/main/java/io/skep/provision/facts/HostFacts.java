@@ -91,4 +91,12 @@ public record HostFacts(
     public boolean usesInitScripts() {
         return init.equals("openrc") || init.equals("sysvinit");
     }
+
+    /** Caches a host's facts from a snapshot of it, so that later steps need not read them again. */
+    public static void readThrough(ReadOnlyConnection host, ReadOnlyConnection snapshot)
+            throws RemoteException, InterruptedException {
+        if (!snapshot.equals(host)) {
+            CACHE.put(host, of(snapshot));
+        }
+    }
 }

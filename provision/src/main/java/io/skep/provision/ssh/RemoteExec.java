@@ -1,5 +1,6 @@
 package io.skep.provision.ssh;
 
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.ssh.transport.LinkLostException;
 import io.skep.provision.ssh.transport.SessionSlot;
@@ -53,6 +54,15 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
      * notice of a terminating signal.
      */
     RemoteExecResult run(SessionSlot slot, OutputStream err)
+            throws LinkLostException, RemoteException, InterruptedException {
+        try (DebugLog.Call call = DebugLog.start("ssh", host, displayName)) {
+            RemoteExecResult result = execute(slot, err);
+            call.ended("exit " + result.exitCode());
+            return result;
+        }
+    }
+
+    private RemoteExecResult execute(SessionSlot slot, OutputStream err)
             throws LinkLostException, RemoteException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Session.Command command = slot.exec(line);

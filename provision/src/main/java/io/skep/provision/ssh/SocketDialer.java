@@ -1,5 +1,6 @@
 package io.skep.provision.ssh;
 
+import java.util.Optional;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
@@ -33,6 +35,7 @@ final class SocketDialer {
     private final RootShell shell;
     private final ConnectionPool pool;
     private final SshSessions sessions;
+    private final IdleStreams idle = new IdleStreams();
     private volatile boolean channelRefused;
 
     SocketDialer(String host, RootShell shell, ConnectionPool pool, SshSessions sessions) {
@@ -43,6 +46,10 @@ final class SocketDialer {
     }
 
     RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {
+        Optional<RemoteStream> reused = idle.take(socketPath);
+        if (reused.isPresent()) {
+            return reused.get();
+        }
         if (!channelRefused) {
             try {
                 return dialViaChannel(socketPath);
@@ -62,8 +69,12 @@ final class SocketDialer {
             try {
                 UnixSocketChannel channel = new UnixSocketChannel(link.client().getConnection(), socketPath);
                 channel.open();
-                return new SimpleRemoteStream(
-                        new ChannelInput(channel.getInputStream()), channel.getOutputStream(), channel::close);
+                return idle.lend(new IdleStreams.Tunnel(
+                        socketPath,
+                        new ChannelInput(channel.getInputStream()),
+                        channel.getOutputStream(),
+                        () -> link.isAlive() && isOpen(channel),
+                        () -> closeInBackground(channel)));
             } catch (OpenFailException e) {
                 throw e;
             } catch (SSHException e) {
@@ -108,10 +119,25 @@ final class SocketDialer {
             OutputStream out = command.getOutputStream();
             out.write(shell.inputPrefix());
             out.flush();
-            return new SimpleRemoteStream(in, out, slot::close);
+            return idle.lend(new IdleStreams.Tunnel(socketPath, in, out, () -> slot.isAlive() && isOpen(command), slot::close));
         } catch (IOException e) {
             slot.close();
             throw new RemoteException("the connection to " + host + " was lost", true, e);
         }
+    }
+
+    private static boolean isOpen(Channel channel) {
+        return channel.isOpen() && !channel.isEOF();
+    }
+
+    /** Closing waits a round trip for the host's confirmation. */
+    private static void closeInBackground(Channel channel) {
+        Thread.ofVirtual().start(() -> {
+            try {
+                channel.close();
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "failed to close a channel of a lost connection", e);
+            }
+        });
     }
 }

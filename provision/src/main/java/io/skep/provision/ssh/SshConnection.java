@@ -1,5 +1,7 @@
 package io.skep.provision.ssh;
 
+import java.util.List;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -170,6 +172,12 @@ final class SshConnection implements Connection {
         } catch (IOException e) {
             throw new RemoteException("cannot read " + file + " to copy it to " + host, false, e);
         }
+    }
+
+    @Override
+    public ReadOnlyConnection prefetch(List<Command> queries, List<String> paths)
+            throws RemoteException, InterruptedException {
+        return PrefetchedConnection.of(this, this::runScript, queries, paths);
     }
 
     @Override

@@ -1,18 +1,20 @@
 package io.skep.swarm.engineapi;
 
-import io.skep.plans.remote.ReadOnlyConnection;
+import java.io.InputStream;
 import io.skep.plans.remote.RemoteException;
+import java.io.OutputStream;
+import java.time.Duration;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.time.Duration;
 import java.util.Objects;
+import io.skep.plans.log.DebugLog;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends each Engine API request over its own stream and enforces a timeout. Thread-safe. */
+/** Sends Engine API requests over the connection's streams and enforces a timeout. Thread-safe. */
 final class ApiExchange {
 
     private static final String SOCKET = "/var/run/docker.sock";
@@ -30,49 +32,118 @@ final class ApiExchange {
         T read(HttpHead head, InputStream body) throws IOException, RemoteException;
     }
 
-    /** Sends a request and reads the response. An interrupt or a timeout closes the stream. */
+    /** Sends a request whose response is one document, and leaves the stream open for the next request. */
     <T> T send(ApiRequest request, Duration timeout, ResponseHandler<T> handler)
             throws RemoteException, InterruptedException {
-        try (RemoteStream stream = connection.dial(SOCKET)) {
-            if (stream.isNonBlocking()) {
-                return execute(stream, request, handler);
+        return exchange(request, true, timeout, handler);
+    }
+
+    /** Sends a request whose response may never end, and closes the stream when the handler returns. */
+    <T> T stream(ApiRequest request, Duration timeout, ResponseHandler<T> handler)
+            throws RemoteException, InterruptedException {
+        return exchange(request, false, timeout, handler);
+    }
+
+    private <T> T exchange(ApiRequest request, boolean keepAlive, Duration timeout, ResponseHandler<T> handler)
+            throws RemoteException, InterruptedException {
+        while (true) {
+            try (DebugLog.Call call = DebugLog.start("engine", host, request.toString());
+                    Attempt attempt = new Attempt(connection.dial(SOCKET), request, keepAlive)) {
+                try {
+                    return attempt.run(timeout, handler);
+                } catch (IOException e) {
+                    // The engine or the host may have restarted while the stream was idle. Only a read is safe to repeat.
+                    if (!attempt.stream.isReused() || attempt.status != 0 || !request.method().equals("GET")) {
+                        throw e;
+                    }
+                } finally {
+                    call.ended(attempt.status == 0 ? "failed" : "status " + attempt.status);
+                }
+            } catch (TimeoutException e) {
+                throw new RemoteException(
+                        host + ": the engine did not respond to " + request + " within " + timeout.toSeconds() + " s",
+                        true,
+                        e);
+            } catch (IOException e) {
+                throw new RemoteException(host + ": Engine API request " + request + " failed: " + e.getMessage(), true, e);
             }
-            FutureTask<T> task = new FutureTask<>(() -> execute(stream, request, handler));
-            Thread.startVirtualThread(task);
-            try {
-                return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            } finally {
-                task.cancel(true);
-            }
-        } catch (TimeoutException e) {
-            throw new RemoteException(
-                    host + ": the engine did not respond to " + request + " within " + timeout.toSeconds() + " s",
-                    true,
-                    e);
-        } catch (ExecutionException e) {
-            throw toRemoteException(request, Objects.requireNonNullElse(e.getCause(), e));
-        } catch (IOException e) {
-            throw toRemoteException(request, e);
         }
     }
 
-    private RemoteException toRemoteException(ApiRequest request, Throwable cause) {
-        return switch (cause) {
-            case RemoteException remote -> remote;
-            case IOException e ->
-                new RemoteException(host + ": Engine API request " + request + " failed: " + e.getMessage(), true, e);
-            case RuntimeException unchecked -> throw unchecked;
-            case Error error -> throw error;
-            default -> throw new IllegalStateException(cause);
-        };
-    }
+    /** One request on one stream. Closing it releases the stream if the whole response was read, and else closes it. */
+    private static final class Attempt implements AutoCloseable {
 
-    private static <T> T execute(RemoteStream stream, ApiRequest request, ResponseHandler<T> handler)
-            throws IOException, RemoteException {
-        stream.out().write(request.toBytes());
-        stream.out().flush();
-        InputStream in = new UnsynchronizedInput(stream.in());
-        HttpHead head = HttpHead.read(in);
-        return handler.read(head, head.body(in, false));
+        private final RemoteStream stream;
+        private final ApiRequest request;
+        private final boolean keepAlive;
+        /** Zero until the response begins. */
+        private volatile int status;
+
+        private volatile boolean reusable;
+
+        Attempt(RemoteStream stream, ApiRequest request, boolean keepAlive) {
+            this.stream = stream;
+            this.request = request;
+            this.keepAlive = keepAlive;
+        }
+
+        <T> T run(Duration timeout, ResponseHandler<T> handler)
+                throws IOException, RemoteException, TimeoutException, InterruptedException {
+            if (stream.isNonBlocking()) {
+                return execute(handler);
+            }
+            FutureTask<T> task = new FutureTask<>(() -> execute(handler));
+            Thread.startVirtualThread(task);
+            try {
+                return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (ExecutionException e) {
+                switch (Objects.requireNonNullElse(e.getCause(), e)) {
+                    case IOException cause -> throw cause;
+                    case RemoteException cause -> throw cause;
+                    case RuntimeException cause -> throw cause;
+                    case Error cause -> throw cause;
+                    default -> throw new IllegalStateException(e);
+                }
+            } finally {
+                task.cancel(true);
+            }
+        }
+
+        private <T> T execute(ResponseHandler<T> handler) throws IOException, RemoteException {
+            stream.out().write(request.toBytes(keepAlive));
+            stream.out().flush();
+            InputStream in = new UnsynchronizedInput(stream.in());
+            HttpHead head = HttpHead.read(in);
+            status = head.status();
+            InputStream body = head.body(in, false);
+            if (!keepAlive || !head.allowsReuse()) {
+                return handler.read(head, body);
+            }
+            T result;
+            try {
+                result = handler.read(head, body);
+            } catch (EngineError rejection) {
+                finish(body);
+                throw rejection;
+            }
+            finish(body);
+            return result;
+        }
+
+        private void finish(InputStream body) throws IOException {
+            if (body.read() >= 0) {
+                body.transferTo(OutputStream.nullOutputStream());
+            }
+            reusable = true;
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (reusable) {
+                stream.release();
+            } else {
+                stream.close();
+            }
+        }
     }
 }

@@ -16,14 +16,15 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth) 
         this(method, target, body, RegistryAuth.NONE);
     }
 
-    byte[] toBytes() {
+    byte[] toBytes(boolean keepAlive) {
         byte[] bodyBytes = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder()
                 .append(method)
                 .append(' ')
                 .append(target)
                 .append(
-                        " HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\nConnection: close\r\n");
+                        " HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\n")
+                .append(keepAlive ? "" : "Connection: close\r\n");
         auth.header()
                 .ifPresent(header ->
                         head.append("X-Registry-Auth: ").append(header).append("\r\n"));

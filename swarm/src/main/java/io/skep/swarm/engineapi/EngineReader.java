@@ -45,6 +45,13 @@ public class EngineReader {
         this.negotiatedVersion = reader.negotiatedVersion;
     }
 
+    /** Creates a client that shares another's connection and negotiated API version. */
+    EngineReader(EngineReader reader) {
+        this.host = reader.host;
+        this.exchange = reader.exchange;
+        this.negotiatedVersion = reader.negotiatedVersion;
+    }
+
     /** Returns the host's name, for use in messages. */
     public String host() {
         return host;
@@ -123,7 +130,7 @@ public class EngineReader {
 
     void follow(ApiRequest request, Duration timeout, Predicate<JsonNode> handler)
             throws RemoteException, InterruptedException {
-        exchange.send(request, timeout, (head, body) -> {
+        exchange.stream(request, timeout, (head, body) -> {
             checkStatus(request, head, body);
             for (String line = nextLine(body); !line.isEmpty(); line = nextLine(body)) {
                 if (!handler.test(EngineJson.parse(line))) {
@@ -147,7 +154,7 @@ public class EngineReader {
 
     void streamOutput(ApiRequest request, boolean tty, Duration timeout, MultiplexedStream.FrameListener listener)
             throws RemoteException, InterruptedException {
-        exchange.send(request, timeout, (head, body) -> {
+        exchange.stream(request, timeout, (head, body) -> {
             checkStatus(request, head, body);
             if (tty) {
                 MultiplexedStream.readTerminal(body, listener);

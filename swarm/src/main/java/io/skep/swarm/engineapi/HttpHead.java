@@ -78,7 +78,17 @@ public record HttpHead(String startLine, SortedMap<String, String> headers) {
         if (length.isPresent()) {
             return new FixedLengthInput(in, parseLength(length.get()));
         }
-        return isRequest ? InputStream.nullInputStream() : in;
+        return isRequest || !hasBody() ? InputStream.nullInputStream() : in;
+    }
+
+    /** Returns whether this response has a known end, after which its connection can carry another request. */
+    boolean allowsReuse() throws ProtocolException {
+        boolean delimited = header("transfer-encoding").isPresent() || header("content-length").isPresent() || !hasBody();
+        return delimited && header("connection").filter("close"::equalsIgnoreCase).isEmpty();
+    }
+
+    private boolean hasBody() throws ProtocolException {
+        return status() != 204 && status() != 304;
     }
 
     private static long parseLength(String length) throws ProtocolException {

@@ -1,5 +1,6 @@
 package io.skep.swarm.manager;
 
+import io.skep.swarm.engineapi.ListingEngineReader;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
@@ -67,7 +68,7 @@ public final class Managers {
      * reads and waits for every unresponsive manager.
      */
     public static Observed read(ReadContext context, ResourceReader reader) throws InterruptedException {
-        Optional<SearchResult.Reached> cached = context.cache().get(SearchResult.Reached.class);
+        Optional<SearchResult.Reached> cached = remembered(context);
         if (cached.isPresent()) {
             try {
                 // Accept only a result that found the resource. A demoted manager answers a network query with an empty
@@ -85,9 +86,8 @@ public final class Managers {
             case SearchResult.NoSwarm() -> new Observed.Absent();
             case SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
             case SearchResult.Reached reached -> {
-                context.cache().put(reached);
                 try {
-                    yield reader.read(reached.engine());
+                    yield reader.read(remember(context, reached).engine());
                 } catch (RemoteException error) {
                     yield new Observed.Unreachable(ErrorText.of(error));
                 }
@@ -266,5 +266,20 @@ public final class Managers {
                 .filter(id -> !id.equals(membership.clusterId()))
                 .map(id -> host.label() + " is a manager of a different swarm (" + membership.clusterId()
                         + ", expected " + id + ")");
+    }
+
+    /** Returns the manager that an earlier read of this refresh used, if any. It may have failed since. */
+    public static Optional<SearchResult.Reached> remembered(ReadContext context) {
+        return context.cache().get(SearchResult.Reached.class);
+    }
+
+    /** Returns the manager with a client that lists objects once, and keeps it for the later reads of this refresh. */
+    public static SearchResult.Reached remember(ReadContext context, SearchResult.Reached reached) {
+        return remembered(context).filter(known -> known.host().equals(reached.host())).orElseGet(() -> {
+            SearchResult.Reached listing = new SearchResult.Reached(
+                    reached.host(), new ListingEngineReader(reached.engine()), reached.membership());
+            context.cache().put(listing);
+            return listing;
+        });
     }
 }

@@ -41,11 +41,20 @@ final class NodeRefresher {
         Address node = target.address();
         LocalView localView = readLocalView(context, node);
         Optional<String> storedId = NodeDocument.id(target.outputs());
+        Optional<Managers.SearchResult.Reached> remembered = Managers.remembered(context);
+        if (remembered.isPresent() && storedId.isPresent()) {
+            try {
+                return refreshStored(remembered.get(), context, target, storedId.get(), localView);
+            } catch (RemoteException _) {
+                // Search again. If the error was not specific to this manager, the second read reports it.
+                context.cache().invalidate(remembered.get());
+            }
+        }
         return switch (Managers.find(context)) {
             case Managers.SearchResult.Reached reached -> {
                 try {
                     yield storedId.isPresent()
-                            ? refreshStored(reached, context, target, storedId.get(), localView)
+                            ? refreshStored(Managers.remember(context, reached), context, target, storedId.get(), localView)
                             : discover(context, reached, target, localView);
                 } catch (RemoteException e) {
                     yield new Observed.Unreachable(ErrorText.of(e));

@@ -1,5 +1,6 @@
 package io.skep.swarm.status;
 
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -36,10 +37,12 @@ public final class SwarmStatusReader {
     private static SwarmStatus readFromManager(ReadContext context, Managers.SearchResult.Reached reached)
             throws RemoteException, InterruptedException {
         EngineReader manager = reached.engine();
-        List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
-        List<ObjectNode> services = manager.list(ApiPath.to("/services"));
-        List<ObjectNode> tasks = manager.list(ApiPath.to("/tasks"));
-        List<ObjectNode> networks = manager.list(ApiPath.to("/networks"));
+        List<List<ObjectNode>> lists = FanOut.map(
+                List.of("/nodes", "/services", "/tasks", "/networks"), path -> manager.list(ApiPath.to(path)));
+        List<ObjectNode> nodes = lists.get(0);
+        List<ObjectNode> services = lists.get(1);
+        List<ObjectNode> tasks = lists.get(2);
+        List<ObjectNode> networks = lists.get(3);
         return new SwarmStatus(
                 reached.membership().clusterId(),
                 manager.host(),
@@ -59,14 +62,13 @@ public final class SwarmStatusReader {
         context.outputs("node")
                 .forEach((address, outputs) ->
                         Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.as("host"))));
-        List<NodeStatus> statuses = new ArrayList<>();
-        for (ObjectNode node : nodes) {
+        List<NodeStatus> statuses = new ArrayList<>(FanOut.map(nodes, node -> {
             String id = node.path("ID").asString("");
             Optional<Address> host = Optional.ofNullable(hosts.get(id));
             JsonNode managerStatus = node.path("ManagerStatus");
             JsonNode description = node.path("Description");
             String state = node.path("Status").path("State").asString("unknown");
-            statuses.add(new NodeStatus(
+            return new NodeStatus(
                     id,
                     description.path("Hostname").asString("?"),
                     host,
@@ -79,8 +81,8 @@ public final class SwarmStatusReader {
                     description.path("Engine").path("EngineVersion").asString(""),
                     node.path("Status").path("Addr").asString(""),
                     host.isPresent() && !state.equals("ready") ? readEngineError(context, host.get()) : "",
-                    host.isPresent() ? readCertificateExpiry(context, host.get()) : Optional.empty()));
-        }
+                    host.isPresent() ? readCertificateExpiry(context, host.get()) : Optional.empty());
+        }));
         statuses.sort(java.util.Comparator.comparing(NodeStatus::manager)
                 .reversed()
                 .thenComparing(NodeStatus::hostname)

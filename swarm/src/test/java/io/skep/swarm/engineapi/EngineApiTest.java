@@ -29,9 +29,9 @@ class EngineApiTest {
                 .isEqualTo("x");
         assertThat(connection.requests())
                 .containsExactly(
-                        "GET /_ping HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\nConnection: close\r\n\r\n",
+                        "GET /_ping HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\n\r\n",
                         "POST /v1.41/networks/create HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\n"
-                                + "Connection: close\r\nContent-Type: application/json\r\nContent-Length: 17\r\n\r\n{\"Name\":\"späte\"}");
+                                + "Content-Type: application/json\r\nContent-Length: 17\r\n\r\n{\"Name\":\"späte\"}");
     }
 
     @Test
@@ -261,5 +261,37 @@ class EngineApiTest {
     void reports_a_refused_connection() {
         assertThatThrownBy(() -> new EngineReader("a", new ScriptedEngineConnection()).get(ApiPath.to("/info")))
                 .hasMessage("a: connection refused");
+    }
+
+    @Test
+    void keeps_a_stream_open_only_if_its_response_was_complete() throws Exception {
+        String empty = ScriptedEngineConnection.json(200, "{}");
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING,
+                        ScriptedEngineConnection.json(404, "{\"message\":\"no such node\"}"),
+                        empty.replace("Content-Type", "Connection: close\r\nContent-Type"),
+                        empty.substring(0, empty.length() - 1));
+        EngineReader engine = new EngineReader("a", connection);
+
+        assertThat(engine.find(ApiPath.to("/nodes/x"))).isEmpty();
+        engine.get(ApiPath.to("/swarm"));
+        assertThatThrownBy(() -> engine.get(ApiPath.to("/swarm"))).isInstanceOf(RemoteException.class);
+
+        assertThat(connection.endings()).containsExactly("released", "released", "closed", "closed");
+    }
+
+    @Test
+    void repeats_a_read_but_not_a_write_when_an_idle_stream_turns_out_closed() throws Exception {
+        String empty = ScriptedEngineConnection.json(200, "{}");
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .reused()
+                .withResponses(ScriptedEngineConnection.PING, "", empty, "", empty);
+        EngineApi engine = new EngineApi("a", connection);
+
+        assertThat(engine.get(ApiPath.to("/swarm"))).isEmpty();
+        assertThatThrownBy(() -> engine.post(ApiPath.to("/x"))).isInstanceOf(RemoteException.class);
+
+        assertThat(connection.requests()).hasSize(4);
     }
 }

@@ -31,7 +31,9 @@ final class ScriptedEngineConnection implements Connection {
     private final List<PipedOutputStream> pipes = new ArrayList<>();
     private final List<ByteArrayOutputStream> requests = new ArrayList<>();
     private final List<Thread> writerThreads = new ArrayList<>();
+    private final List<String> endings = new ArrayList<>();
     private boolean neverWaits;
+    private boolean reused;
 
     ScriptedEngineConnection withResponses(String... texts) {
         for (String text : texts) {
@@ -56,6 +58,17 @@ final class ScriptedEngineConnection implements Connection {
     ScriptedEngineConnection nonBlocking() {
         neverWaits = true;
         return this;
+    }
+
+    /** Makes the streams report that they were idle before. */
+    ScriptedEngineConnection reused() {
+        reused = true;
+        return this;
+    }
+
+    /** Returns whether each stream was {@code released} or {@code closed}. */
+    List<String> endings() {
+        return endings;
     }
 
     /** Returns the threads that wrote requests. */
@@ -100,7 +113,19 @@ final class ScriptedEngineConnection implements Connection {
             }
 
             @Override
-            public void close() {}
+            public boolean isReused() {
+                return reused;
+            }
+
+            @Override
+            public void release() {
+                endings.add("released");
+            }
+
+            @Override
+            public void close() {
+                endings.add("closed");
+            }
         };
     }
 

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import java.util.Optional;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.format.SecretDigest;
@@ -58,6 +59,16 @@ public final class ApplyOperation {
      * changed, and {@code UncheckedIOException} if the journal or the snapshot cannot be written.
      */
     public ApplyResult run(Plan plan) throws InterruptedException {
+        return run(plan, Optional.empty());
+    }
+
+    /**
+     * Applies the plan, without refreshing again where that would only repeat {@code planned}.
+     *
+     * @param planned the refresh that the plan is based on, if the caller has held the state's lock since before it and
+     *     has not waited for the user
+     */
+    public ApplyResult run(Plan plan, Optional<RefreshSnapshot> planned) throws InterruptedException {
         SecretDigest digests = new SecretDigest(plan.lineage());
         StoredJson json = new StoredJson(digests, context.types());
         StalePlanCheck staleCheck =
@@ -65,7 +76,10 @@ public final class ApplyOperation {
         try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
-            RefreshSnapshot refresh = refreshAsPlanned(stored, plan, staleCheck);
+            // Moves and imports change what is read, and -refresh=false has read nothing.
+            boolean reusable = plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
+            RefreshSnapshot refresh =
+                    planned.isPresent() && reusable ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
             State state = withUpdates(stored, plan.metadata().stateUpdates());
             staleCheck.checkSecrets(new DeferredValues(context.resolver(), refresh.outputs()::get));
             RefreshView view =

@@ -47,6 +47,7 @@ final class PlanExecutor {
     private final List<StepOutcome.Failed> failed = new ArrayList<>();
     private Optional<Throwable> fatalError = Optional.empty();
     private int handledStopRequests;
+    private int occupiedSlots;
 
     /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
     record ExecutionResult(
@@ -120,7 +121,7 @@ final class PlanExecutor {
     }
 
     private void startReadySteps() {
-        while (running.size() < parallelism) {
+        while (true) {
             Optional<PlannedStep> next = takeNext();
             if (next.isEmpty()) {
                 return;
@@ -133,12 +134,20 @@ final class PlanExecutor {
 
     private Optional<PlannedStep> takeNext() {
         Optional<PlannedStep> next =
-                stopSignal.requestCount() == 0 && fatalError.isEmpty() ? ready.take() : Optional.empty();
+                occupiedSlots < parallelism && stopSignal.requestCount() == 0 && fatalError.isEmpty() ? ready.take() : Optional.empty();
         while (next.isPresent() && next.get().step().isDisruptive() && !failed.isEmpty() && !teardown) {
             ready.release(next.get());
             next = ready.take();
         }
+        if (next.filter(this::needsSlot).isPresent()) {
+            occupiedSlots++;
+        }
         return next;
+    }
+
+    /** With a parallelism of 1, steps run strictly in turn, which keeps a simulated run deterministic. */
+    private boolean needsSlot(PlannedStep step) {
+        return parallelism == 1 || !step.step().isPassive();
     }
 
     private void runWorker(PlannedStep first) {
@@ -217,6 +226,9 @@ final class PlanExecutor {
             case StepOutcome.JournalFailed(PlannedStep _, Throwable cause) -> abort(cause);
         }
         ready.release(outcome.step());
+        if (needsSlot(outcome.step())) {
+            occupiedSlots--;
+        }
     }
 
     private void abort(Throwable cause) {

@@ -43,6 +43,14 @@ public interface Step {
     }
 
     /**
+     * Returns whether this step only observes until something has finished. Such a step does not count toward {@code
+     * -parallelism} while it runs, unless that is 1.
+     */
+    default boolean isPassive() {
+        return false;
+    }
+
+    /**
      * Returns whether this step mostly waits, in which case the first stop request interrupts it. Other steps are
      * allowed to finish.
      */

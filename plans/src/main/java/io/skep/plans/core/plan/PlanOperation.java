@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import java.util.function.Consumer;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
@@ -31,9 +32,16 @@ public final class PlanOperation {
      * be read.
      */
     public PlanResult run(Topology topology, PlanOptions options) throws InterruptedException {
+        return run(topology, options, _ -> {});
+    }
+
+    /** Creates the plan, and passes on the refresh that it is based on. */
+    public PlanResult run(Topology topology, PlanOptions options, Consumer<RefreshSnapshot> onRefresh)
+            throws InterruptedException {
         try (StateLock _ = context.store().lock("plan", context.lockTimeout())) {
             State state = loadOrInitializeState(topology);
             RefreshSnapshot refresh = refresh(topology, state, options);
+            onRefresh.accept(refresh);
             return plan(topology, state, refresh, options);
         }
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.runtime;
 
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -55,10 +56,15 @@ public final class Redactor {
 
     private void register(String text) {
         if (text.length() >= MIN_SECRET_LENGTH) {
-            secrets.add(text);
+            add(text);
         }
         // Output arrives line by line, so a multi-line key would never match as a whole.
-        text.lines().filter(line -> line.length() >= MIN_LINE_LENGTH).forEach(secrets::add);
+        text.lines().filter(line -> line.length() >= MIN_LINE_LENGTH).forEach(this::add);
+    }
+
+    private void add(String secret) {
+        secrets.add(secret);
+        DebugLog.hide(secret);
     }
 
     /** Returns the text with every registered secret replaced by a placeholder. */

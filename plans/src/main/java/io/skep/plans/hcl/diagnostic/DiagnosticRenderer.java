@@ -130,7 +130,7 @@ public final class DiagnosticRenderer {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.split("\n", -1)) {
             StringBuilder line = new StringBuilder();
-            for (String word : paragraph.split(" ", -1)) {
+            for (String word : words(paragraph)) {
                 if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
                     lines.add(line.toString());
                     line.setLength(0);
@@ -140,5 +140,21 @@ public final class DiagnosticRenderer {
             lines.add(line.toString());
         }
         return lines;
+    }
+
+    /** Splits at spaces, except within backticks, so that a command can be copied from one line. */
+    private static List<String> words(String paragraph) {
+        List<String> words = new ArrayList<>();
+        int start = 0;
+        for (int index = 0; index < paragraph.length(); index++) {
+            if (paragraph.charAt(index) == '`') {
+                index = Math.max(index, paragraph.indexOf('`', index + 1));
+            } else if (paragraph.charAt(index) == ' ') {
+                words.add(paragraph.substring(start, index));
+                start = index + 1;
+            }
+        }
+        words.add(paragraph.substring(start));
+        return words;
     }
 }

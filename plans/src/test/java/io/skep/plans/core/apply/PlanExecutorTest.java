@@ -204,4 +204,25 @@ class PlanExecutorTest {
                 .contains("place0");
         return Files.size(journal);
     }
+
+    @Test
+    void passive_steps_do_not_count_against_the_parallelism_limit() {
+        fixture.parallelism = 2;
+        FakeTopologyBuilder desired = new FakeTopologyBuilder();
+        List.of("a", "b", "c", "d", "e").forEach(name -> desired.resource("service." + name, "color", "patient"));
+        var plan = fixture.plan(desired);
+        Phaser allFive = new Phaser(5);
+        fixture.onEvent = event -> {
+            if (event instanceof Event.StepStarted(String id, var step) && step.isPassive()) {
+                try {
+                    allFive.awaitAdvanceInterruptibly(allFive.arrive(), 1, TimeUnit.MINUTES);
+                } catch (InterruptedException | TimeoutException e) {
+                    throw new IllegalStateException(id + " kept the others from starting", e);
+                }
+            }
+        };
+
+        assertThat(fixture.apply(plan).failed()).isEmpty();
+        assertThat(allFive.getPhase()).isEqualTo(1);
+    }
 }

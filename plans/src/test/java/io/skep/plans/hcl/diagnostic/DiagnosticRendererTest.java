@@ -64,4 +64,12 @@ class DiagnosticRendererTest {
         assertThat(styledRenderer.render(Diagnostic.error("E", "D.").withHint("H")))
                 .isEqualTo("<ERROR_HEADING:Error: E>\n\nD.\n<HINT:H>\n");
     }
+
+    @Test
+    void keeps_a_command_on_one_line() {
+        Diagnostic blocked = Diagnostic.error("Blocked", "Check it (run `iptables -L INPUT`), or ` ask someone else.");
+
+        assertThat(new DiagnosticRenderer(Sources.NONE, DiagnosticStyle.PLAIN, 24).render(blocked).lines())
+                .containsExactly("Error: Blocked", "", "Check it (run", "`iptables -L INPUT`), or", "` ask someone else.");
+    }
 }

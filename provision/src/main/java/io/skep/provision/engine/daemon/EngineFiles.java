@@ -38,6 +38,10 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
                     Stream.of(DAEMON_JSON, DROP_IN, EnvironmentFile.EXPORTS), TlsFiles.PATHS.stream())
             .toList();
 
+    /** The files that {@link #read} may download. The engine's private key never leaves the host. */
+    public static final List<String> READ_PATHS =
+            PATHS.stream().filter(path -> !path.equals(TlsFiles.KEY)).toList();
+
     private static final String BACKUP_ENTRIES = "daemon.json=" + DAEMON_JSON + " skep.conf=" + DROP_IN + " skep.env="
             + EnvironmentFile.EXPORTS + " skep-socket.conf="
             + TlsFiles.SOCKET + " ca.pem=" + TlsFiles.AUTHORITIES + " server.pem=" + TlsFiles.CERTIFICATE
@@ -82,8 +86,9 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     public static final Command DELETE_BACKUP = Command.mutating("rm", "-rf", BACKUP_DIRECTORY);
 
     /** Reads the files from a host. */
-    public static EngineFiles read(ReadOnlyConnection host, String hostName)
-            throws RemoteException, InterruptedException {
+    public static EngineFiles read(ReadOnlyConnection connection, String hostName) throws RemoteException, InterruptedException {
+        String environmentPath = EnvironmentFile.of(connection).path();
+        ReadOnlyConnection host = connection.prefetch(List.of(), READ_PATHS);
         String daemonJson = readText(host, DAEMON_JSON);
         Optional<ObjectNode> object =
                 daemonJson.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.parseObject(daemonJson);
@@ -91,7 +96,7 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
                 object.orElseThrow(() -> new UserError(
                         hostName + ": " + DAEMON_JSON + " is not a JSON object, so Docker Engine cannot read it either."
                                 + " Fix or remove the file on the host")),
-                readText(host, EnvironmentFile.of(host).path()),
+                readText(host, environmentPath),
                 TlsFiles.read(host));
     }
 

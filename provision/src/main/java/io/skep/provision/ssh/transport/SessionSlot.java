@@ -28,6 +28,11 @@ public final class SessionSlot implements AutoCloseable {
         }
     }
 
+    /** Returns whether the session's connection is still usable, as far as is known. */
+    public boolean isAlive() {
+        return link.isAlive();
+    }
+
     @Override
     public void close() {
         // Close in the background, because the server confirms only after the command has exited.

@@ -1,5 +1,6 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
@@ -79,8 +80,9 @@ public final class SshConnector {
         Duration backoff = INITIAL_BACKOFF;
         throwIfRetryNotAllowed();
         while (true) {
-            try {
+            try (DebugLog.Call call = DebugLog.start("connect", host, endpoint.address() + ":" + endpoint.port())) {
                 SshLink link = attempt();
+                call.ended("logged in");
                 lastRejection = Optional.empty();
                 rejectedConnections = 0;
                 booting = false;

@@ -48,7 +48,7 @@ public final class SshLink implements AutoCloseable {
     }
 
     /** Returns whether the connection is still usable, as far as is known. */
-    boolean isAlive() {
+    public boolean isAlive() {
         // SSHJ may briefly report a connection as connected after its transport has died.
         return !closed && client.isConnected() && client.isAuthenticated();
     }

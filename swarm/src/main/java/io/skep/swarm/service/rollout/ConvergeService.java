@@ -1,5 +1,6 @@
 package io.skep.swarm.service.rollout;
 
+import java.util.concurrent.Semaphore;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -16,7 +17,8 @@ import java.util.Set;
 /** Waits until a service runs as desired, reporting the progress of each task, and then checks its connectivity. */
 public record ConvergeService(Address address, Entries spec) implements Step {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(700);
+    /** Any number of services may be converging, so their polls take turns instead of flooding the manager. */
+    private static final Semaphore POLLS = new Semaphore(20, true);
 
     @Override
     public Address target() {
@@ -29,6 +31,11 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     }
 
     @Override
+    public boolean isPassive() {
+        return true;
+    }
+
+    @Override
     public boolean isInterruptible() {
         return true;
     }
@@ -36,14 +43,14 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
+        RolloutSnapshot snapshot = readSnapshot(context, desired);
         RolloutMonitor monitor = new RolloutMonitor(
                 ObjectNames.dockerName(address),
                 desired,
-                previouslyFailedTasks(context),
+                previouslyFailedTasks(snapshot),
                 context.now(),
                 context::progress);
         while (true) {
-            RolloutSnapshot snapshot = readSnapshot(context, desired);
             switch (monitor.evaluate(snapshot, context.now())) {
                 case RolloutStatus.Converged() -> {
                     monitor.crashWarning().ifPresent(crashes -> context.progress("warning: " + crashes));
@@ -52,12 +59,23 @@ public record ConvergeService(Address address, Entries spec) implements Step {
                 }
                 case RolloutStatus.Failed failed ->
                     throw RolloutFailure.of(context, ObjectNames.dockerName(address), failed);
-                case RolloutStatus.InProgress() -> context.sleep(POLL_INTERVAL);
+                case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
+            snapshot = readSnapshot(context, desired);
         }
     }
 
     private RolloutSnapshot readSnapshot(ApplyContext context, Entries desired)
+            throws RemoteException, InterruptedException {
+        POLLS.acquire();
+        try {
+            return readFromManager(context, desired);
+        } finally {
+            POLLS.release();
+        }
+    }
+
+    private RolloutSnapshot readFromManager(ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
         return Managers.execute(
                 context,
@@ -72,10 +90,9 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     }
 
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */
-    private Set<String> previouslyFailedTasks(ApplyContext context) throws RemoteException, InterruptedException {
+    private static Set<String> previouslyFailedTasks(RolloutSnapshot first) {
         Set<String> ids = new HashSet<>();
-        Entries desired = context.resolve(spec);
-        readSnapshot(context, desired).tasks().stream()
+        first.tasks().stream()
                 .filter(TaskSnapshot::hasFailed)
                 .forEach(task -> ids.add(task.id()));
         return ids;

@@ -31,6 +31,8 @@ final class RolloutMonitor {
 
     static final Duration STABILITY_PERIOD = Duration.ofSeconds(5);
     private static final Duration SCHEDULING_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MIN_POLL_DELAY = Duration.ofMillis(250);
+    private static final Duration MAX_POLL_DELAY = Duration.ofSeconds(1);
     private static final int MAX_FAILURES = 3;
     private static final int MAX_REASONS = 5;
 
@@ -241,5 +243,18 @@ final class RolloutMonitor {
                                 : " updated tasks are running, plus " + snapshot.outdated()
                                         + " of the previous version");
         return new RolloutStatus.Failed(summary + (details.isEmpty() ? "" : ". " + details + more), outcome);
+    }
+
+    /**
+     * Returns how long to wait before the next snapshot: briefly after progress, longer while nothing happens, and never
+     * past the end of the stability period. A task that fails between two snapshots still shows in the second.
+     */
+    Duration pollDelay(Instant now) {
+        if (!stableTaskIds.isEmpty()) {
+            Duration remaining = Duration.between(now, stableSince.plus(STABILITY_PERIOD));
+            return remaining.isPositive() && remaining.compareTo(MAX_POLL_DELAY) < 0 ? remaining : MAX_POLL_DELAY;
+        }
+        long millis = Duration.between(lastProgress, now).toMillis() / 4;
+        return Duration.ofMillis(Math.clamp(millis, MIN_POLL_DELAY.toMillis(), MAX_POLL_DELAY.toMillis()));
     }
 }

@@ -1,0 +1,80 @@
+package io.skep.cli;
+
+import java.nio.file.Files;
+import io.skep.plans.failure.UserError;
+import java.util.Optional;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.Set;
+import java.io.IOException;
+import io.skep.plans.log.DebugLog;
+import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.FileOutputStream;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/** Writes the {@link DebugLog} as one line per call, where {@code SKEP_LOG} and {@code SKEP_LOG_PATH} ask for it. */
+final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
+
+    private final PrintWriter out;
+    private final boolean ownsFile;
+
+    private DebugLogOutput(PrintWriter out, boolean ownsFile) {
+        this.out = out;
+        this.ownsFile = ownsFile;
+    }
+
+    /**
+     * Starts logging if the environment asks for it.
+     *
+     * @throws UserError if the level is unknown or the file cannot be opened
+     */
+    static Optional<DebugLogOutput> start(Map<String, String> environment, PrintWriter err) {
+        String level = environment.getOrDefault("SKEP_LOG", "").strip();
+        String path = environment.getOrDefault("SKEP_LOG_PATH", "");
+        boolean enabled = switch (level.toLowerCase(Locale.ROOT)) {
+            case "" -> !path.isBlank();
+            case "debug", "trace" -> true;
+            case "off", "error", "warn", "info" -> false;
+            default -> throw new UserError("SKEP_LOG is \"" + level + "\". Set it to debug or off.");
+        };
+        if (!enabled) {
+            return Optional.empty();
+        }
+        DebugLogOutput output = path.isBlank() ? new DebugLogOutput(err, false) : new DebugLogOutput(append(path), true);
+        DebugLog.setSink(output);
+        return Optional.of(output);
+    }
+
+    private static PrintWriter append(String path) {
+        try {
+            Files.newByteChannel(
+                            Path.of(path),
+                            Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))).close();
+            // Not a channel, which an interrupted thread would close.
+            return new PrintWriter(new FileOutputStream(path, true), false, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UserError("Cannot write to " + path + ", which SKEP_LOG_PATH names. Check that its directory exists and is writable.");
+        }
+    }
+
+    @Override
+    public synchronized void write(DebugLog.Entry entry) {
+        String line = entry.start().truncatedTo(ChronoUnit.MILLIS) + " [DEBUG] " + entry.kind() + " " + entry.peer() + " "
+                + entry.elapsed().toMillis() + "ms " + entry.outcome() + ": " + entry.request();
+        out.println(line.replace("\n", "\\n").replaceAll("\\p{Cc}", " "));
+        out.flush();
+    }
+
+    @Override
+    public void close() {
+        DebugLog.setSink(null);
+        if (ownsFile) {
+            out.close();
+        }
+    }
+}

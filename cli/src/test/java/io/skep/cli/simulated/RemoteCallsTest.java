@@ -1,0 +1,108 @@
+package io.skep.cli.simulated;
+
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import java.io.IOException;
+import io.skep.plans.fake.FakePace;
+import java.nio.file.Path;
+import io.skep.plans.simulated.Fate;
+import java.util.List;
+import java.nio.file.Files;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+/** Bounds the remote calls of the commands that users wait for, because each costs a round trip to a distant host. */
+class RemoteCallsTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            host "node" {
+              count = 3
+              name  = "node-${count.index}"
+              driver "simulated" {}
+              engine {}
+              swarm { role = count.index == 0 ? "manager" : "worker" }
+            }
+            swarm {}
+            network "back" { count = 2 }
+            config "page" {
+              count = %1$d
+              value = "page ${count.index}"
+            }
+            service "web" {
+              count    = %1$d
+              image    = "nginx:1.27"
+              networks = [network.back[0]]
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+    private SimulatedWorld world;
+    private SimulatedSkep skep;
+
+    @BeforeEach
+    void start() {
+        FakePace clock = new FakePace();
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
+            @Override
+            public void before(String host, String operation) {
+                calls.add(host + ": " + operation);
+            }
+
+            @Override
+            public void after(String host, String operation) {}
+        });
+        skep = new SimulatedSkep(directory, world, clock);
+    }
+
+    @AfterEach
+    void stop() {
+        world.close();
+    }
+
+    @Test
+    void a_no_op_plan_makes_the_same_calls_for_any_number_of_services() throws IOException {
+        deploy(2);
+        List<String> few = callsOf("plan", "-detailed-exitcode", "-parallelism=1");
+        deploy(40);
+        List<String> many = callsOf("plan", "-detailed-exitcode", "-parallelism=1");
+
+        // A simulated host counts each fact and file, which an SSH connection reads in one command.
+        assertThat(many).containsExactlyInAnyOrderElementsOf(few).hasSizeBetween(3, 50);
+    }
+
+    @Test
+    void status_makes_fewer_calls_than_there_are_services() throws IOException {
+        deploy(120);
+
+        assertThat(callsOf("status")).hasSizeBetween(3, 119);
+    }
+
+    @Test
+    void an_approved_apply_refreshes_once() throws IOException {
+        deploy(2);
+        write(3);
+
+        assertThat(callsOf("apply", "-auto-approve")).containsOnlyOnce("node-0: find", "node-1: find", "node-2: find");
+    }
+
+    private void deploy(int services) throws IOException {
+        write(services);
+        callsOf("apply", "-auto-approve");
+    }
+
+    private void write(int services) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.formatted(services));
+    }
+
+    private List<String> callsOf(String... args) {
+        calls.clear();
+        SimulatedSkep.Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return List.copyOf(calls);
+    }
+}
