@@ -1,20 +1,20 @@
 package io.skep.cli;
 
-import java.nio.file.Files;
 import io.skep.plans.failure.UserError;
-import java.util.Optional;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.Set;
-import java.io.IOException;
 import io.skep.plans.log.DebugLog;
-import java.nio.charset.StandardCharsets;
-import java.io.PrintWriter;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Writes the {@link DebugLog} as one line per call, where {@code SKEP_LOG} and {@code SKEP_LOG_PATH} ask for it. */
 final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
@@ -44,7 +44,8 @@ final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
         if (!enabled) {
             return Optional.empty();
         }
-        DebugLogOutput output = path.isBlank() ? new DebugLogOutput(err, false) : new DebugLogOutput(append(path), true);
+        DebugLogOutput output =
+                path.isBlank() ? new DebugLogOutput(err, false) : new DebugLogOutput(append(path), true);
         DebugLog.setSink(output);
         return Optional.of(output);
     }
@@ -54,18 +55,20 @@ final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
             Files.newByteChannel(
                             Path.of(path),
                             Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))).close();
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+                    .close();
             // Not a channel, which an interrupted thread would close.
             return new PrintWriter(new FileOutputStream(path, true), false, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UserError("Cannot write to " + path + ", which SKEP_LOG_PATH names. Check that its directory exists and is writable.");
+            throw new UserError("Cannot write to " + path
+                    + ", which SKEP_LOG_PATH names. Check that its directory exists and is writable.");
         }
     }
 
     @Override
     public synchronized void write(DebugLog.Entry entry) {
-        String line = entry.start().truncatedTo(ChronoUnit.MILLIS) + " [DEBUG] " + entry.kind() + " " + entry.peer() + " "
-                + entry.elapsed().toMillis() + "ms " + entry.outcome() + ": " + entry.request();
+        String line = entry.start().truncatedTo(ChronoUnit.MILLIS) + " [DEBUG] " + entry.kind() + " " + entry.peer()
+                + " " + entry.elapsed().toMillis() + "ms " + entry.outcome() + ": " + entry.request();
         out.println(line.replace("\n", "\\n").replaceAll("\\p{Cc}", " "));
         out.flush();
     }

@@ -1,14 +1,14 @@
 package io.skep.cli;
 
-import io.skep.plans.failure.UserError;
-import java.util.Optional;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.failure.UserError;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The entry point of the {@code skep} command. */

@@ -1,23 +1,24 @@
 package io.skep.cli;
 
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.failure.UserError;
 import io.skep.plans.log.DebugLog;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.skep.plans.failure.UserError;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Isolated, because the log belongs to the process. */
 @Isolated
@@ -38,19 +39,23 @@ class DebugLogOutputTest {
         }
         DebugLog.start("ssh", "alpha", "after the end").close();
 
-        assertThat(err.toString().lines().map(line -> line.replaceFirst("^\\S+Z ", "").replaceFirst("\\d+ms", "Nms")))
+        assertThat(err.toString()
+                        .lines()
+                        .map(line -> line.replaceFirst("^\\S+Z ", "").replaceFirst("\\d+ms", "Nms")))
                 .containsExactly(
-                        "[DEBUG] ssh alpha Nms exit 0: echo a\\necho  [2Jb", "[DEBUG] http example.com Nms failed: GET /");
+                        "[DEBUG] ssh alpha Nms exit 0: echo a\\necho  [2Jb",
+                        "[DEBUG] http example.com Nms failed: GET /");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "echo it's-a-canary",
-        "echo 'it'\\''s-a-canary'",
-        "docker swarm join --token SWMTKN-1-canary-canary",
-        "GET https://user:canary@example.com/state",
-        "GET /state?X-Amz-Signature=canary&page=2"
-    })
+    @ValueSource(
+            strings = {
+                "echo it's-a-canary",
+                "echo 'it'\\''s-a-canary'",
+                "docker swarm join --token SWMTKN-1-canary-canary",
+                "GET https://user:canary@example.com/state",
+                "GET /state?X-Amz-Signature=canary&page=2"
+            })
     void redacts_secrets(String request) {
         try (DebugLogOutput _ = start(Map.of("SKEP_LOG", "debug")).orElseThrow()) {
             DebugLog.hide("it's-a-canary");
@@ -64,7 +69,8 @@ class DebugLogOutputTest {
     void appends_to_a_private_file() throws IOException {
         Path file = directory.resolve("skep.log");
         for (String request : List.of("first", "second")) {
-            try (DebugLogOutput _ = start(Map.of("SKEP_LOG_PATH", file.toString())).orElseThrow()) {
+            try (DebugLogOutput _ =
+                    start(Map.of("SKEP_LOG_PATH", file.toString())).orElseThrow()) {
                 DebugLog.start("ssh", "alpha", request).close();
             }
         }
@@ -77,8 +83,11 @@ class DebugLogOutputTest {
     @Test
     void is_off_by_default_and_names_a_wrong_setting() {
         assertThat(start(Map.of())).isEmpty();
-        assertThatThrownBy(() -> start(Map.of("SKEP_LOG", "loud"))).isInstanceOf(UserError.class).hasMessageContaining("debug or off");
-        assertThatThrownBy(() -> start(Map.of("SKEP_LOG_PATH", directory.resolve("none/skep.log").toString())))
+        assertThatThrownBy(() -> start(Map.of("SKEP_LOG", "loud")))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("debug or off");
+        assertThatThrownBy(() -> start(Map.of(
+                        "SKEP_LOG_PATH", directory.resolve("none/skep.log").toString())))
                 .hasMessageContaining("SKEP_LOG_PATH");
     }
 

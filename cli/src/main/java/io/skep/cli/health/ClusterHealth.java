@@ -1,7 +1,7 @@
 package io.skep.cli.health;
 
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.State;
@@ -19,11 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /**
@@ -64,7 +59,9 @@ public record ClusterHealth(State state, ReadContext context) {
     public List<Finding> checkNetworking() throws InterruptedException {
         List<Address> hosts =
                 createdHosts().stream().filter(this::isEngineRunning).toList();
-        return FanOut.map(hosts, this::checkNetworking).stream().flatMap(Optional::stream).toList();
+        return FanOut.map(hosts, this::checkNetworking).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<Finding> checkNetworking(Address host) throws InterruptedException {

@@ -158,7 +158,8 @@ public final class ApplyWorkflow {
                 new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             Preflight preflight = localChanges.asPreflightBefore(preflight(interruptHandler), session.reporter());
-            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight).run(plan, session.refreshUnderLock());
+            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight)
+                    .run(plan, session.refreshUnderLock());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.skep.cli.report;
 
-import java.util.SortedSet;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
@@ -23,6 +22,7 @@ import io.skep.plans.text.value.Value;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * Reports a command's progress and result as text, in color if the terminal supports it. Errors go to standard error.

@@ -1,6 +1,5 @@
 package io.skep.cli.report;
 
-import java.util.SortedSet;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Reports a command's progress and result as JSON lines, for {@code -json}. */
 public final class JsonReporter implements Reporter {

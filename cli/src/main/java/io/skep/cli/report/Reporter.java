@@ -1,6 +1,5 @@
 package io.skep.cli.report;
 
-import java.util.SortedSet;
 import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
@@ -11,6 +10,7 @@ import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Reports a command's progress and result, either as text or, with {@code -json}, as JSON lines. */
 public interface Reporter extends AutoCloseable {

@@ -1,9 +1,5 @@
 package io.skep.cli.session;
 
-import io.skep.plans.core.state.StateLock;
-import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
-import io.skep.plans.failure.PreflightFailure;
-import io.skep.drivers.host.AccountCheck;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
@@ -17,6 +13,7 @@ import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.PlanJson;
+import io.skep.drivers.host.AccountCheck;
 import io.skep.drivers.host.EmptyStateGuard;
 import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
@@ -31,12 +28,15 @@ import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.plan.RejectionTracker;
+import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.core.workspace.PlanWorkspace;
+import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
@@ -320,7 +320,8 @@ public final class CommandSession implements AutoCloseable {
     public Optional<Plan> plan(Topology topology, LoadedTopology loaded, PlanOptions planOptions)
             throws InterruptedException {
         OperationContext operationContext = operationContext(loaded.resolver(), reporter.display());
-        PlanResult result = new PlanOperation(operationContext).run(topology, planOptions, refresh -> refreshUnderLock = lockedStore.map(_ -> refresh));
+        PlanResult result = new PlanOperation(operationContext)
+                .run(topology, planOptions, refresh -> refreshUnderLock = lockedStore.map(_ -> refresh));
         priorOutputs = result.priorOutputs();
         operationContext.store().warnings().forEach(warning -> reporter.hint("Warning: " + warning));
         if (result.plan().isEmpty()) {

@@ -239,8 +239,10 @@ class ClusterLifecycleTest {
                 .isNotEqualTo(List.of("0"));
         assertThat(secrets.scanFiles(example.directory())).isEmpty();
         assertThat(outputs).noneMatch(secrets::containsSecret);
-        // Other tests run beside this one, and join their own swarms by hand. A token starts with a digest of its swarm's CA.
-        String token = lab.exec("bravo", "docker", "swarm", "join-token", "-q", "worker").getFirst();
+        // Other tests run beside this one, and join their own swarms by hand. A token starts with a digest of its
+        // swarm's CA.
+        String token = lab.exec("bravo", "docker", "swarm", "join-token", "-q", "worker")
+                .getFirst();
         SecretScanner ownSecrets = new SecretScanner(List.of(CANARY, token.substring(0, token.lastIndexOf('-'))));
         assertThat(commandLines.values().stream().flatMap(List::stream).filter(line -> !line.contains("grep")))
                 .noneMatch(ownSecrets::containsSecret);

@@ -1,23 +1,23 @@
 package io.skep.cli.live;
 
-import java.util.Optional;
-import io.skep.plans.retry.RetryPolicy;
-import io.skep.drivers.Site;
-import io.skep.drivers.HostTag;
-import java.util.ArrayList;
-import io.skep.plans.resource.Address;
-import io.skep.drivers.ForeignHost;
-import io.skep.plans.remote.Endpoint;
-import java.util.UUID;
-import io.skep.plans.apply.Ownership;
-import io.skep.plans.retry.Backoff;
-import io.skep.drivers.PowerControl;
-import java.util.List;
 import io.skep.drivers.Driver;
-import io.skep.plans.remote.RemoteException;
-import java.time.Duration;
+import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.PowerControl.Power;
+import io.skep.drivers.Site;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The part of the driver contract that a real account can run: everything that needs no access to the cloud's internals
@@ -54,24 +54,31 @@ final class LiveContract {
     void run() throws Violation, RemoteException, InterruptedException {
         HostTag alpha = tag(site, HOSTS.getFirst());
         HostTag beta = tag(site, HOSTS.getLast());
-        expect("a host that was never created is not found", driver.find(site, alpha).isEmpty());
+        expect(
+                "a host that was never created is not found",
+                driver.find(site, alpha).isEmpty());
 
         Found created = driver.create(site, alpha);
         expect("a created host is ready", created.ready() && created.endpoint().isPresent());
         login.to(alpha.name(), created.endpoint().orElseThrow());
         expect("a host is found by its tags", driver.find(site, alpha).equals(Optional.of(created)));
-        expect("creating it again returns the same host", driver.create(site, alpha).equals(created));
+        expect(
+                "creating it again returns the same host",
+                driver.create(site, alpha).equals(created));
         expect("another lineage cannot take its name", isForeignToAnotherLineage(alpha.name()));
 
         String betaId = driver.create(site, beta).id();
         expect("a second host is another machine", !betaId.equals(created.id()));
-        if (driver instanceof PowerControl power && power.supportedPowerStates(site.settings()).contains(Power.OFF)) {
+        if (driver instanceof PowerControl power
+                && power.supportedPowerStates(site.settings()).contains(Power.OFF)) {
             restart(power, alpha, created.id());
         }
 
         driver.destroy(site, alpha);
         expect("a destroyed host is gone", driver.find(site, alpha).isEmpty());
-        expect("the other host is unaffected", driver.find(site, beta).filter(Found::ready).isPresent());
+        expect(
+                "the other host is unaffected",
+                driver.find(site, beta).filter(Found::ready).isPresent());
         driver.destroy(site, alpha);
         site.say("ok: destroying a host twice succeeds");
     }
@@ -100,7 +107,8 @@ final class LiveContract {
     }
 
     private void destroy(HostTag tag) throws RemoteException, InterruptedException {
-        Backoff backoff = RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential().start();
+        Backoff backoff =
+                RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential().start();
         while (true) {
             try {
                 driver.destroy(site, tag);
@@ -116,7 +124,9 @@ final class LiveContract {
     private void restart(PowerControl power, HostTag tag, String id)
             throws Violation, RemoteException, InterruptedException {
         power.setPower(site, tag, Power.OFF);
-        expect("a stopped host is not ready", driver.find(site, tag).filter(host -> !host.ready()).isPresent());
+        expect(
+                "a stopped host is not ready",
+                driver.find(site, tag).filter(host -> !host.ready()).isPresent());
         power.setPower(site, tag, Power.ON);
         Optional<Found> started = driver.find(site, tag).filter(Found::ready);
         expect("the same machine starts again", started.map(Found::id).equals(Optional.of(id)));

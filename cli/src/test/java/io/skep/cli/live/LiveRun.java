@@ -1,40 +1,40 @@
 package io.skep.cli.live;
 
-import java.util.Optional;
-import io.skep.plans.text.value.Value.Entries;
-import java.util.stream.Collectors;
-import java.util.concurrent.CountDownLatch;
-import io.skep.plans.text.value.OpaqueValues;
-import java.util.Map;
-import io.skep.drivers.Site;
-import io.skep.plans.core.config.Topology;
-import java.time.Duration;
-import io.skep.provision.ssh.SshConnections;
-import io.skep.drivers.CloudAccount;
-import io.skep.plans.remote.Command;
-import io.skep.plans.core.model.Resource;
-import java.nio.file.Path;
-import io.skep.drivers.host.HostType;
 import io.skep.cli.components.Components;
-import java.io.IOException;
-import java.util.Objects;
-import io.skep.plans.remote.Endpoint;
-import io.skep.plans.core.config.load.TopologyReader;
-import io.skep.plans.remote.CommandResult;
-import java.util.UUID;
-import io.skep.plans.apply.Ownership;
-import io.skep.drivers.registry.Drivers;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.text.value.Values;
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
-import java.util.List;
-import io.skep.plans.remote.RemoteException;
+import io.skep.drivers.Site;
+import io.skep.drivers.host.HostType;
+import io.skep.drivers.registry.Drivers;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.SshConnections;
 import java.io.BufferedReader;
-import java.util.concurrent.CompletableFuture;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 
 /**
  * The program behind {@code ./dev live DRIVER}. It takes the settings of a topology's first host with that driver, asks
@@ -42,7 +42,13 @@ import java.nio.charset.Charset;
  *
  * @param workDirectory where the hosts' SSH key is stored
  */
-record LiveRun(Driver driver, Path topologyDirectory, Path workDirectory, Map<String, String> environment, BufferedReader in, PrintWriter out) {
+record LiveRun(
+        Driver driver,
+        Path topologyDirectory,
+        Path workDirectory,
+        Map<String, String> environment,
+        BufferedReader in,
+        PrintWriter out) {
 
     private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(5);
 
@@ -56,7 +62,9 @@ record LiveRun(Driver driver, Path topologyDirectory, Path workDirectory, Map<St
         try (SshConnections ssh = SshConnections.fromEnvironment()) {
             BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
             passed = new LiveRun(Drivers.named(args[0]), Path.of(args[1]), Path.of(args[2]), System.getenv(), in, out)
-                    .run((name, endpoint) -> logIn(ssh, name, endpoint, out), () -> Runtime.getRuntime().addShutdownHook(hook));
+                    .run(
+                            (name, endpoint) -> logIn(ssh, name, endpoint, out),
+                            () -> Runtime.getRuntime().addShutdownHook(hook));
         } catch (UserError | RemoteException e) {
             out.println("Error: " + e.getMessage());
         } finally {
@@ -80,7 +88,8 @@ record LiveRun(Driver driver, Path topologyDirectory, Path workDirectory, Map<St
 
     private static void logIn(SshConnections ssh, String name, Endpoint endpoint, PrintWriter out)
             throws RemoteException, InterruptedException {
-        CommandResult id = ssh.connect(name, endpoint, BOOT_TIMEOUT, out::println).query(Command.readOnly("id -u"));
+        CommandResult id =
+                ssh.connect(name, endpoint, BOOT_TIMEOUT, out::println).query(Command.readOnly("id -u"));
         if (!id.stdout().strip().equals("0")) {
             throw new RemoteException("cannot run a command as root on " + name + ": " + id.stderr(), false);
         }
@@ -92,14 +101,17 @@ record LiveRun(Driver driver, Path topologyDirectory, Path workDirectory, Map<St
      *
      * @param onApproval called before anything is created
      */
-    boolean run(LiveContract.Login login, Runnable onApproval) throws IOException, RemoteException, InterruptedException {
+    boolean run(LiveContract.Login login, Runnable onApproval)
+            throws IOException, RemoteException, InterruptedException {
         String lineage = UUID.randomUUID().toString();
         Ownership owner = new Ownership("skep-live-" + lineage.substring(0, 6), lineage);
         Site site = new Site(owner, topologyDirectory, workDirectory, readSettings(), out::println);
         Optional<CloudAccount> account = driver.checkAccount(site);
         account.ifPresent(checked -> checked.warnings().forEach(warning -> out.println("Warning: " + warning)));
-        out.println("This creates " + LiveContract.HOSTS.size() + " hosts, named " + owner.topology() + "-*, and destroys them again."
-                + account.map(checked -> " They will be billed to " + checked.description() + ".").orElse(""));
+        out.println("This creates " + LiveContract.HOSTS.size() + " hosts, named " + owner.topology()
+                + "-*, and destroys them again."
+                + account.map(checked -> " They will be billed to " + checked.description() + ".")
+                        .orElse(""));
         out.println("Type \"yes\" to confirm.");
         if (!"yes".equals(Objects.requireNonNullElse(in.readLine(), "").strip())) {
             out.println("Canceled. Nothing was created.");
@@ -137,16 +149,18 @@ record LiveRun(Driver driver, Path topologyDirectory, Path workDirectory, Map<St
                         task -> Thread.ofPlatform().start(task))
                 .join();
         leftovers.forEach(leftover -> out.println("LEFT: " + leftover));
-        out.println(leftovers.isEmpty()
-                ? "Nothing is left in the account."
-                : "Remove everything named " + owner.topology() + "* in the cloud's console: it may still be billed.");
+        out.println(
+                leftovers.isEmpty()
+                        ? "Nothing is left in the account."
+                        : "Remove everything named " + owner.topology()
+                                + "* in the cloud's console: it may still be billed.");
         return leftovers.isEmpty();
     }
 
     private Entries readSettings() {
         Diagnostics problems = new Diagnostics();
-        Optional<Topology> topology =
-                new TopologyReader(Components.real().blocks(), environment, problems).read(topologyDirectory, List.of());
+        Optional<Topology> topology = new TopologyReader(Components.real().blocks(), environment, problems)
+                .read(topologyDirectory, List.of());
         if (topology.isEmpty() || problems.hasErrors()) {
             throw new UserError("The topology in " + topologyDirectory + " is not valid:"
                     + problems.list().stream()
@@ -160,7 +174,7 @@ record LiveRun(Driver driver, Path topologyDirectory, Path workDirectory, Map<St
                 .map(spec -> Values.entriesOf(spec, "settings").overlaidWith(Values.entriesOf(spec, "access")))
                 .map(settings -> (Entries) OpaqueValues.reveal(settings))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        "The topology in " + topologyDirectory + " has no host with the driver " + driver.name() + "."));
+                .orElseThrow(() -> new UserError("The topology in " + topologyDirectory
+                        + " has no host with the driver " + driver.name() + "."));
     }
 }

@@ -1,17 +1,19 @@
 package io.skep.cli.simulated;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import java.io.IOException;
-import io.skep.plans.fake.FakePace;
-import java.nio.file.Path;
-import io.skep.plans.simulated.Fate;
-import java.util.List;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.BeforeEach;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Bounds the remote calls of the commands that users wait for, because each costs a round trip to a distant host. */
 class RemoteCallsTest {
 
@@ -27,11 +29,11 @@ class RemoteCallsTest {
             swarm {}
             network "back" { count = 2 }
             config "page" {
-              count = %1$d
+              count = SERVICES
               value = "page ${count.index}"
             }
             service "web" {
-              count    = %1$d
+              count    = SERVICES
               image    = "nginx:1.27"
               networks = [network.back[0]]
             }
@@ -96,7 +98,7 @@ class RemoteCallsTest {
     }
 
     private void write(int services) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.formatted(services));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SERVICES", String.valueOf(services)));
     }
 
     private List<String> callsOf(String... args) {

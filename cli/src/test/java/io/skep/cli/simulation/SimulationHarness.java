@@ -410,7 +410,8 @@ public final class SimulationHarness implements AutoCloseable {
                     Event.RefreshFinished _,
                     Event.StepCompleted _,
                     Event.ChangeCompleted _,
-                    Event.ReadProgress _, Event.Stopping _ -> {}
+                    Event.ReadProgress _,
+                    Event.Stopping _ -> {}
         }
     }
 

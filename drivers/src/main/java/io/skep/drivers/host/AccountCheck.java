@@ -1,31 +1,32 @@
 package io.skep.drivers.host;
 
-import java.util.Optional;
-import java.util.stream.Collectors;
-import io.skep.plans.text.value.OpaqueValues;
-import java.util.Map;
-import io.skep.drivers.Site;
-import java.util.TreeSet;
-import io.skep.plans.text.value.Value;
-import java.util.SortedMap;
-import java.util.ArrayList;
 import io.skep.drivers.CloudAccount;
-import java.util.TreeMap;
-import java.util.LinkedHashMap;
-import io.skep.plans.core.runtime.OperationContext;
 import io.skep.drivers.DriverUnavailableException;
-import io.skep.plans.hcl.diagnostic.Severity;
-import io.skep.plans.apply.Ownership;
+import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.core.runtime.Event;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
-import java.util.List;
-import java.util.SortedSet;
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.runtime.Event;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 /**
  * The result of asking each cloud, with read-only calls, whether it can create a plan's new hosts.
  *
@@ -56,8 +57,11 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
                     line -> context.listener().onEvent(new Event.ReadProgress(line)));
             List<Report> reports = new ArrayList<>();
             check(request.driver(), site, reports)
-                    .ifPresent(account -> hostsByAccount.computeIfAbsent(account, _ -> new TreeSet<>()).addAll(entry.getValue()));
-            reports.forEach(report -> hostsByReport.computeIfAbsent(report, _ -> new TreeSet<>()).addAll(entry.getValue()));
+                    .ifPresent(account -> hostsByAccount
+                            .computeIfAbsent(account, _ -> new TreeSet<>())
+                            .addAll(entry.getValue()));
+            reports.forEach(report ->
+                    hostsByReport.computeIfAbsent(report, _ -> new TreeSet<>()).addAll(entry.getValue()));
         }
         List<Diagnostic> diagnostics = new ArrayList<>();
         hostsByReport.forEach((report, hosts) -> diagnostics.add(toDiagnostic(report, hosts)));
@@ -73,9 +77,12 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
         Map<Request, SortedSet<String>> requests = new LinkedHashMap<>();
         for (Change change : plan.changes()) {
             if (change.address().kind().equals(HostType.KIND)) {
-                newMachine(change).map(spec -> HostSpec.of(change.address(), spec)).ifPresent(spec -> requests.computeIfAbsent(
-                                new Request(spec.driver(), knownSettings(spec.settings())), _ -> new TreeSet<>())
-                        .add(spec.name()));
+                newMachine(change)
+                        .map(spec -> HostSpec.of(change.address(), spec))
+                        .ifPresent(spec -> requests.computeIfAbsent(
+                                        new Request(spec.driver(), knownSettings(spec.settings())),
+                                        _ -> new TreeSet<>())
+                                .add(spec.name()));
             }
         }
         return requests;
@@ -109,13 +116,16 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
             // A plan needs no credentials, and a cloud that does not respond now may respond during the apply.
             boolean certain = !(e instanceof DriverUnavailableException) && !e.retryable();
             reports.add(new Report(
-                    certain, certain ? "Cannot create" : "Cannot check the account of", String.valueOf(e.getMessage())));
+                    certain,
+                    certain ? "Cannot create" : "Cannot check the account of",
+                    String.valueOf(e.getMessage())));
         }
         return Optional.empty();
     }
 
     private static Diagnostic toDiagnostic(Report report, SortedSet<String> hosts) {
-        String summary = report.summary() + (hosts.size() == 1 ? " host " : " hosts ")
+        String summary = report.summary()
+                + (hosts.size() == 1 ? " host " : " hosts ")
                 + hosts.stream().limit(MAX_NAMED_HOSTS).collect(Collectors.joining(", "))
                 + (hosts.size() > MAX_NAMED_HOSTS ? " and " + (hosts.size() - MAX_NAMED_HOSTS) + " more" : "");
         return report.isError() ? Diagnostic.error(summary, report.text()) : Diagnostic.warning(summary, report.text());

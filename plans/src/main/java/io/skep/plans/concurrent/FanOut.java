@@ -1,13 +1,14 @@
 package io.skep.plans.concurrent;
 
-import java.util.concurrent.ExecutorService;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.ArrayList;
-import java.util.concurrent.Future;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
 /** Runs one read for each item of a list, at the same time, so that their round trips overlap. */
 public final class FanOut {
 
@@ -22,8 +23,10 @@ public final class FanOut {
 
     /** Returns the results in the items' order. If reads fail, throws the failure of the first such item. */
     @SuppressWarnings("unchecked") // a read can throw no other checked exception
-    public static <T, R, E extends Exception> List<R> map(List<T> items, Read<T, R, E> read) throws E, InterruptedException {
-        try (ExecutorService executor = Executors.newFixedThreadPool(MAX_CONCURRENT, Thread.ofVirtual().factory())) {
+    public static <T, R, E extends Exception> List<R> map(List<T> items, Read<T, R, E> read)
+            throws E, InterruptedException {
+        try (ExecutorService executor =
+                Executors.newFixedThreadPool(MAX_CONCURRENT, Thread.ofVirtual().factory())) {
             List<R> results = new ArrayList<>();
             for (Future<R> future : executor.invokeAll(
                     items.stream().<Callable<R>>map(item -> () -> read.of(item)).toList())) {

@@ -1,7 +1,7 @@
 package io.skep.plans.http;
 
-import io.skep.plans.log.DebugLog;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.log.DebugLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -80,7 +80,9 @@ public final class JdkHttpTransport implements HttpTransport {
                 .orElse(request);
         // The query is left out: a signed URL carries its credentials there.
         try (DebugLog.Call call = DebugLog.start(
-                "http", String.valueOf(request.uri().getHost()), request.method() + " " + request.uri().getRawPath())) {
+                "http",
+                String.valueOf(request.uri().getHost()),
+                request.method() + " " + request.uri().getRawPath())) {
             HttpResponse<T> response = client().send(timedRequest, handler);
             call.ended("status " + response.statusCode());
             return response;

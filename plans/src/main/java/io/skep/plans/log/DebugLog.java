@@ -1,12 +1,12 @@
 package io.skep.plans.log;
 
-import java.util.Comparator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records every remote command and API call with its duration, once the command line has enabled it. Callers pass what
@@ -76,7 +76,8 @@ public final class DebugLog {
         public void close() {
             if (sink != null) {
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-                sink.write(new Entry(Instant.now().minus(elapsed), elapsed, kind, peer, Secrets.redact(request), outcome));
+                sink.write(
+                        new Entry(Instant.now().minus(elapsed), elapsed, kind, peer, Secrets.redact(request), outcome));
             }
         }
     }
@@ -98,7 +99,10 @@ public final class DebugLog {
                 // In a command line, a secret's single quotes are escaped.
                 redacted = redacted.replace(secret, PLACEHOLDER).replace(secret.replace("'", "'\\''"), PLACEHOLDER);
             }
-            return RECOGNIZABLE.matcher(redacted.replace(PLACEHOLDER, "\0")).replaceAll("\0").replace("\0", PLACEHOLDER);
+            return RECOGNIZABLE
+                    .matcher(redacted.replace(PLACEHOLDER, "\0"))
+                    .replaceAll("\0")
+                    .replace("\0", PLACEHOLDER);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.plans.fake;
 
-import io.skep.plans.text.value.Values;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -9,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
 
 /** Sets every updatable attribute of a fake object. A null value removes the attribute. */

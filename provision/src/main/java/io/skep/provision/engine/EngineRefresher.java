@@ -1,9 +1,9 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.remote.Command;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;

@@ -1,13 +1,14 @@
 package io.skep.provision.ssh;
 
-import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.Optional;
+import io.skep.plans.remote.RemoteStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import io.skep.plans.remote.RemoteStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
 /** Keeps the socket streams that callers have released, because opening one costs a round trip or a process. Thread-safe. */
 final class IdleStreams {
 

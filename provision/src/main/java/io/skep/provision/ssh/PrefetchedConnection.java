@@ -1,24 +1,25 @@
 package io.skep.provision.ssh;
 
-import java.util.List;
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.RemoteException;
-import java.util.Optional;
-import java.util.Map;
-import java.time.Duration;
 import io.skep.plans.remote.CommandResult;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.UUID;
 import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
-import java.util.regex.Pattern;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A connection that answers some reads from the output of one command that ran them all. */
-record PrefetchedConnection(ReadOnlyConnection host, Map<String, Answer> answersByScript) implements ReadOnlyConnection {
+record PrefetchedConnection(ReadOnlyConnection host, Map<String, Answer> answersByScript)
+        implements ReadOnlyConnection {
 
     /** The result of one script. The output has one character for each byte. */
     record Answer(int exitCode, String rawOutput, String stderr) {
@@ -29,7 +30,8 @@ record PrefetchedConnection(ReadOnlyConnection host, Map<String, Answer> answers
     }
 
     /** Runs the reads in order, in one command. If that command is cut short, the remaining reads are not cached. */
-    static PrefetchedConnection of(ReadOnlyConnection host, DetachedRun.Shell runner, List<Command> queries, List<String> paths)
+    static PrefetchedConnection of(
+            ReadOnlyConnection host, DetachedRun.Shell runner, List<Command> queries, List<String> paths)
             throws RemoteException, InterruptedException {
         List<String> scripts = new ArrayList<>();
         Duration timeout = Duration.ofMinutes(1);
@@ -44,9 +46,11 @@ record PrefetchedConnection(ReadOnlyConnection host, Map<String, Answer> answers
         // No file or output can contain a random boundary, and the host needs no temporary file.
         String boundary = "skep-" + UUID.randomUUID();
         String script = LocalEngine.SELECT_SCRIPT + "\nfor script in " + Command.quoteAll(scripts)
-                + "; do\nsh -c \"$script\" < /dev/null\nprintf '%s%03d' " + boundary + " \"$?\"\nprintf %s " + boundary + " >&2\ndone";
+                + "; do\nsh -c \"$script\" < /dev/null\nprintf '%s%03d' " + boundary + " \"$?\"\nprintf %s " + boundary
+                + " >&2\ndone";
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        CommandResult result = runner.run("read " + queries.size() + " facts and " + paths.size() + " files", script, out, timeout);
+        CommandResult result =
+                runner.run("read " + queries.size() + " facts and " + paths.size() + " files", script, out, timeout);
         return new PrefetchedConnection(
                 host, split(scripts, boundary, out.toString(StandardCharsets.ISO_8859_1), result.stderr()));
     }
@@ -70,7 +74,8 @@ record PrefetchedConnection(ReadOnlyConnection host, Map<String, Answer> answers
         Answer answer = command.mutates() || command.input().isPresent() ? null : answersByScript.get(command.line());
         return answer == null
                 ? host.query(command)
-                : new CommandResult(answer.exitCode(), new String(answer.bytes(), StandardCharsets.UTF_8), answer.stderr());
+                : new CommandResult(
+                        answer.exitCode(), new String(answer.bytes(), StandardCharsets.UTF_8), answer.stderr());
     }
 
     @Override
@@ -82,8 +87,6 @@ record PrefetchedConnection(ReadOnlyConnection host, Map<String, Answer> answers
         // A failed read is repeated, and then reported, by the host's connection.
         return answer != null && answer.exitCode() == 0 ? Optional.of(answer.bytes()) : host.download(path);
     }
-
-    
 
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException, InterruptedException {

@@ -1,6 +1,5 @@
 package io.skep.provision.ssh;
 
-import java.util.Optional;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
@@ -15,8 +14,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import net.schmizz.sshj.connection.channel.Channel;
+import java.util.Optional;
 import net.schmizz.sshj.common.SSHException;
+import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
@@ -119,7 +119,8 @@ final class SocketDialer {
             OutputStream out = command.getOutputStream();
             out.write(shell.inputPrefix());
             out.flush();
-            return idle.lend(new IdleStreams.Tunnel(socketPath, in, out, () -> slot.isAlive() && isOpen(command), slot::close));
+            return idle.lend(
+                    new IdleStreams.Tunnel(socketPath, in, out, () -> slot.isAlive() && isOpen(command), slot::close));
         } catch (IOException e) {
             slot.close();
             throw new RemoteException("the connection to " + host + " was lost", true, e);

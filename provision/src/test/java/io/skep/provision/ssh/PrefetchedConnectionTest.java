@@ -1,22 +1,23 @@
 package io.skep.provision.ssh;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import io.skep.plans.remote.Command;
-import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import io.skep.plans.remote.CommandResult;
-import io.skep.plans.remote.ReadOnlyConnection;
-import java.util.Optional;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.skep.plans.remote.Connection;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class PrefetchedConnectionTest {
@@ -50,7 +51,8 @@ class PrefetchedConnectionTest {
         Command reading = Command.readOnly("sh", "-c", "cat; echo done");
         List<CommandResult> direct = List.of(host.query(failing), host.query(reading));
 
-        ReadOnlyConnection snapshot = host.prefetch(List.of(failing, reading), List.of(file.toString(), missing.toString()));
+        ReadOnlyConnection snapshot =
+                host.prefetch(List.of(failing, reading), List.of(file.toString(), missing.toString()));
         Files.delete(file);
         Files.writeString(text, "changed");
         Files.writeString(missing, "new");

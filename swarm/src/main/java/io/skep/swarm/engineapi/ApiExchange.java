@@ -1,14 +1,14 @@
 package io.skep.swarm.engineapi;
 
-import java.io.InputStream;
-import io.skep.plans.remote.RemoteException;
-import java.io.OutputStream;
-import java.time.Duration;
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Objects;
-import io.skep.plans.log.DebugLog;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -52,8 +52,11 @@ final class ApiExchange {
                 try {
                     return attempt.run(timeout, handler);
                 } catch (IOException e) {
-                    // The engine or the host may have restarted while the stream was idle. Only a read is safe to repeat.
-                    if (!attempt.stream.isReused() || attempt.status != 0 || !request.method().equals("GET")) {
+                    // The engine or the host may have restarted while the stream was idle. Only a read is safe to
+                    // repeat.
+                    if (!attempt.stream.isReused()
+                            || attempt.status != 0
+                            || !request.method().equals("GET")) {
                         throw e;
                     }
                 } finally {
@@ -65,7 +68,8 @@ final class ApiExchange {
                         true,
                         e);
             } catch (IOException e) {
-                throw new RemoteException(host + ": Engine API request " + request + " failed: " + e.getMessage(), true, e);
+                throw new RemoteException(
+                        host + ": Engine API request " + request + " failed: " + e.getMessage(), true, e);
             }
         }
     }

@@ -22,8 +22,7 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth) 
                 .append(method)
                 .append(' ')
                 .append(target)
-                .append(
-                        " HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\n")
+                .append(" HTTP/1.1\r\nHost: docker\r\nUser-Agent: skep\r\nAccept: application/json\r\n")
                 .append(keepAlive ? "" : "Connection: close\r\n");
         auth.header()
                 .ifPresent(header ->

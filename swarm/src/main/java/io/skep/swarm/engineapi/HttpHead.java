@@ -83,8 +83,11 @@ public record HttpHead(String startLine, SortedMap<String, String> headers) {
 
     /** Returns whether this response has a known end, after which its connection can carry another request. */
     boolean allowsReuse() throws ProtocolException {
-        boolean delimited = header("transfer-encoding").isPresent() || header("content-length").isPresent() || !hasBody();
-        return delimited && header("connection").filter("close"::equalsIgnoreCase).isEmpty();
+        boolean delimited = header("transfer-encoding").isPresent()
+                || header("content-length").isPresent()
+                || !hasBody();
+        return delimited
+                && header("connection").filter("close"::equalsIgnoreCase).isEmpty();
     }
 
     private boolean hasBody() throws ProtocolException {

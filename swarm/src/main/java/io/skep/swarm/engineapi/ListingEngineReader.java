@@ -1,14 +1,14 @@
 package io.skep.swarm.engineapi;
 
-import java.util.Set;
-import java.util.List;
-import java.util.Optional;
-import java.util.Map;
 import io.skep.plans.remote.RemoteException;
 import java.util.HashMap;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A manager's client for one refresh. It lists each kind of swarm object once, and finds objects in those lists, so that
@@ -34,7 +34,8 @@ public final class ListingEngineReader extends EngineReader {
     @Override
     public Optional<ObjectNode> find(ApiPath path) throws RemoteException, InterruptedException {
         String kind = path.path().substring(0, path.path().lastIndexOf('/'));
-        ObjectNode listed = KINDS.contains(kind) ? listing(ApiPath.to(kind)).byPath.get(path) : null;
+        ObjectNode listed =
+                KINDS.contains(kind) ? listing(ApiPath.to(kind)).byPath.get(path) : null;
         return listed == null ? super.find(path) : Optional.of(listed.deepCopy());
     }
 
@@ -62,8 +63,10 @@ public final class ListingEngineReader extends EngineReader {
         void fill(ApiPath path, List<ObjectNode> listed) {
             objects = listed;
             // As in the engine, an ID takes precedence over a name.
-            listed.forEach(object -> byPath.put(ApiPath.to(path.path(), object.path("Spec").path("Name").asString("")), object));
-            listed.forEach(object -> byPath.put(ApiPath.to(path.path(), object.path("ID").asString("")), object));
+            listed.forEach(object -> byPath.put(
+                    ApiPath.to(path.path(), object.path("Spec").path("Name").asString("")), object));
+            listed.forEach(object ->
+                    byPath.put(ApiPath.to(path.path(), object.path("ID").asString("")), object));
             loaded = true;
         }
     }

@@ -1,7 +1,7 @@
 package io.skep.swarm.legacy;
 
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.document.OwnerLabels;
@@ -22,8 +22,9 @@ public final class LegacyStatusReader {
     /** Returns the status of the containers on all the hosts. Unreachable hosts are skipped. */
     public static List<LegacyStatus> readAll(ReadContext context, Collection<Address> hosts)
             throws InterruptedException {
-        return FanOut.map(List.copyOf(hosts), host -> read(context, host)).stream().flatMap(List::stream).toList();
-        
+        return FanOut.map(List.copyOf(hosts), host -> read(context, host)).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the status of the containers on one host, or an empty list if the host is unreachable. */

@@ -1,6 +1,5 @@
 package io.skep.swarm.manager;
 
-import io.skep.swarm.engineapi.ListingEngineReader;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
@@ -10,6 +9,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.ListingEngineReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -275,11 +275,13 @@ public final class Managers {
 
     /** Returns the manager with a client that lists objects once, and keeps it for the later reads of this refresh. */
     public static SearchResult.Reached remember(ReadContext context, SearchResult.Reached reached) {
-        return remembered(context).filter(known -> known.host().equals(reached.host())).orElseGet(() -> {
-            SearchResult.Reached listing = new SearchResult.Reached(
-                    reached.host(), new ListingEngineReader(reached.engine()), reached.membership());
-            context.cache().put(listing);
-            return listing;
-        });
+        return remembered(context)
+                .filter(known -> known.host().equals(reached.host()))
+                .orElseGet(() -> {
+                    SearchResult.Reached listing = new SearchResult.Reached(
+                            reached.host(), new ListingEngineReader(reached.engine()), reached.membership());
+                    context.cache().put(listing);
+                    return listing;
+                });
     }
 }

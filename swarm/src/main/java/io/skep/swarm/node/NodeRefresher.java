@@ -54,7 +54,8 @@ final class NodeRefresher {
             case Managers.SearchResult.Reached reached -> {
                 try {
                     yield storedId.isPresent()
-                            ? refreshStored(Managers.remember(context, reached), context, target, storedId.get(), localView)
+                            ? refreshStored(
+                                    Managers.remember(context, reached), context, target, storedId.get(), localView)
                             : discover(context, reached, target, localView);
                 } catch (RemoteException e) {
                     yield new Observed.Unreachable(ErrorText.of(e));

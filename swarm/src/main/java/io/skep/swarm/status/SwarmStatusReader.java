@@ -1,7 +1,7 @@
 package io.skep.swarm.status;
 
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;

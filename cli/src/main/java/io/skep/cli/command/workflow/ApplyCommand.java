@@ -35,7 +35,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--destroy", description = "Destroy everything; the same as skep destroy.")
     private boolean destroy;
 
-    @Option(names = "--skip-preflight", description = "Skip the preflight checks of cloud accounts, hosts, engines and the swarm.")
+    @Option(
+            names = "--skip-preflight",
+            description = "Skip the preflight checks of cloud accounts, hosts, engines and the swarm.")
     private boolean skipPreflight;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan, which is applied without asking.")

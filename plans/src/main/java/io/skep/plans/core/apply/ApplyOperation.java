@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import java.util.Optional;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.format.SecretDigest;
@@ -27,6 +26,7 @@ import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -77,7 +77,8 @@ public final class ApplyOperation {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
             // Moves and imports change what is read, and -refresh=false has read nothing.
-            boolean reusable = plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
+            boolean reusable =
+                    plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
             RefreshSnapshot refresh =
                     planned.isPresent() && reusable ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
             State state = withUpdates(stored, plan.metadata().stateUpdates());

@@ -134,7 +134,9 @@ final class PlanExecutor {
 
     private Optional<PlannedStep> takeNext() {
         Optional<PlannedStep> next =
-                occupiedSlots < parallelism && stopSignal.requestCount() == 0 && fatalError.isEmpty() ? ready.take() : Optional.empty();
+                occupiedSlots < parallelism && stopSignal.requestCount() == 0 && fatalError.isEmpty()
+                        ? ready.take()
+                        : Optional.empty();
         while (next.isPresent() && next.get().step().isDisruptive() && !failed.isEmpty() && !teardown) {
             ready.release(next.get());
             next = ready.take();

@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import java.util.function.Consumer;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
@@ -15,6 +14,7 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Creates a plan: locks and loads the state, refreshes all resources and runs the {@link Planner}. Changes nothing,

@@ -1,11 +1,11 @@
 package io.skep.plans.core.refresh;
 
-import io.skep.plans.core.runtime.Event;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.local.GeneratedKeys;

@@ -69,7 +69,10 @@ class DiagnosticRendererTest {
     void keeps_a_command_on_one_line() {
         Diagnostic blocked = Diagnostic.error("Blocked", "Check it (run `iptables -L INPUT`), or ` ask someone else.");
 
-        assertThat(new DiagnosticRenderer(Sources.NONE, DiagnosticStyle.PLAIN, 24).render(blocked).lines())
-                .containsExactly("Error: Blocked", "", "Check it (run", "`iptables -L INPUT`), or", "` ask someone else.");
+        assertThat(new DiagnosticRenderer(Sources.NONE, DiagnosticStyle.PLAIN, 24)
+                        .render(blocked)
+                        .lines())
+                .containsExactly(
+                        "Error: Blocked", "", "Check it (run", "`iptables -L INPUT`), or", "` ask someone else.");
     }
 }

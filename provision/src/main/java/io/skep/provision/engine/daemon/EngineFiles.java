@@ -86,7 +86,8 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     public static final Command DELETE_BACKUP = Command.mutating("rm", "-rf", BACKUP_DIRECTORY);
 
     /** Reads the files from a host. */
-    public static EngineFiles read(ReadOnlyConnection connection, String hostName) throws RemoteException, InterruptedException {
+    public static EngineFiles read(ReadOnlyConnection connection, String hostName)
+            throws RemoteException, InterruptedException {
         String environmentPath = EnvironmentFile.of(connection).path();
         ReadOnlyConnection host = connection.prefetch(List.of(), READ_PATHS);
         String daemonJson = readText(host, DAEMON_JSON);

@@ -1,6 +1,5 @@
 package io.skep.swarm.service.rollout;
 
-import java.util.concurrent.Semaphore;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -10,9 +9,9 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.spec.Services;
 import io.skep.swarm.service.spec.TaskSnapshot;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 
 /** Waits until a service runs as desired, reporting the progress of each task, and then checks its connectivity. */
 public record ConvergeService(Address address, Entries spec) implements Step {
@@ -92,9 +91,7 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */
     private static Set<String> previouslyFailedTasks(RolloutSnapshot first) {
         Set<String> ids = new HashSet<>();
-        first.tasks().stream()
-                .filter(TaskSnapshot::hasFailed)
-                .forEach(task -> ids.add(task.id()));
+        first.tasks().stream().filter(TaskSnapshot::hasFailed).forEach(task -> ids.add(task.id()));
         return ids;
     }
 }
