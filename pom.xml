@@ -528,6 +528,7 @@
             <variable>GOOGLE_APPLICATION_CREDENTIALS</variable>
             <variable>DIGITALOCEAN_TOKEN</variable>
             <variable>DIGITALOCEAN_ACCESS_TOKEN</variable>
+            <variable>HCLOUD_TOKEN</variable>
             <variable>OS_AUTH_URL</variable>
             <variable>OS_CLOUD</variable>
             <variable>CLOUDSTACK_KEY</variable>

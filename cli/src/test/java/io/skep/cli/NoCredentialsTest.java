@@ -26,7 +26,7 @@ class NoCredentialsTest {
 
     /** Matches the environment variables that hold cloud credentials. */
     private static final Pattern CREDENTIALS =
-            Pattern.compile("(AWS|AZURE|CLOUDSDK|CLOUDSTACK|DIGITALOCEAN|GCLOUD|GOOGLE|LINODE|OS)_.*");
+            Pattern.compile("(AWS|AZURE|CLOUDSDK|CLOUDSTACK|DIGITALOCEAN|GCLOUD|GOOGLE|HCLOUD|LINODE|OS)_.*");
 
     @TempDir
     private Path directory;
@@ -36,6 +36,7 @@ class NoCredentialsTest {
     @ParameterizedTest
     @CsvSource({
         "digitalocean, export DIGITALOCEAN_TOKEN=...",
+        "hetzner, export HCLOUD_TOKEN=...",
         "openstack, . openrc.sh",
         "plugin, Cannot find docker-machine-driver-linode on the PATH. Install the plugin"
     })

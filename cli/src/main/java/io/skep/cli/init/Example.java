@@ -35,6 +35,7 @@ public record Example(String name, String summary, String firstCommand) {
             new Example("aws", "a swarm in three zones of Amazon EC2", "validate"),
             new Example("google", "a swarm in three zones of Google Compute Engine", "validate"),
             new Example("digitalocean", "three Droplets behind firewalls", "validate"),
+            new Example("hetzner", "three Hetzner Cloud servers on a private network", "validate"),
             new Example("openstack", "three servers with floating IPs", "validate"),
             new Example("jclouds", "two machines in a CloudStack cloud", "validate"),
             new Example("plugin", "three machines from a docker-machine driver plug-in", "validate"),

@@ -3,6 +3,7 @@ package io.skep.drivers.registry;
 import io.skep.drivers.Driver;
 import io.skep.drivers.digitalocean.DigitalOceanDriver;
 import io.skep.drivers.generic.GenericDriver;
+import io.skep.drivers.hetzner.HetznerDriver;
 import io.skep.drivers.lab.LabDriver;
 import io.skep.drivers.machine.MachineDriver;
 import io.skep.drivers.openstack.OpenStackDriver;
@@ -28,6 +29,7 @@ public final class Drivers {
     private static final List<Driver> BUILT_IN = List.of(
             new DigitalOceanDriver(),
             new GenericDriver(),
+            new HetznerDriver(),
             new LabDriver(),
             new MachineDriver(),
             new OpenStackDriver(),

@@ -191,7 +191,8 @@ class HostTypeTest {
     void an_unknown_driver_error_lists_the_available_drivers() {
         assertThatThrownBy(() -> Drivers.named("labb"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("Available drivers: aws, digitalocean, fake, generic, google, jclouds, lab,");
+                .hasMessageContaining(
+                        "Available drivers: aws, digitalocean, fake, generic, google, hetzner, jclouds, lab,");
     }
 
     @Test

@@ -1,0 +1,106 @@
+package io.skep.drivers.hetzner;
+
+import io.skep.drivers.CloudAccount;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Looks up what a host's settings name. Read-only. */
+record HetznerCatalog(HetznerClient client) {
+
+    CloudAccount check(Entries settings) throws RemoteException, InterruptedException {
+        List<JsonNode> types = client.list("server_types", "");
+        List<String> warnings = new ArrayList<>();
+        String location = Values.textOf(settings, "location").orElse("");
+        String zone = location.isEmpty()
+                ? ""
+                : named("locations", "location", location).path("network_zone").asString("");
+        Optional<String> network = Values.textOf(settings, "network");
+        if (network.isPresent()) {
+            checkNetwork(network.get(), zone);
+        }
+        String architecture = "";
+        Optional<String> typeName = Values.textOf(settings, "server_type");
+        if (typeName.isPresent()) {
+            JsonNode type = choose(types, "server_type", typeName.get());
+            architecture = type.path("architecture").asString("");
+            if (!location.isEmpty()) {
+                checkAvailability(type, location, warnings);
+            }
+        }
+        Optional<String> image = Values.textOf(settings, "image");
+        if (image.isPresent()) {
+            checkImage(image.get(), architecture);
+        }
+        // The API does not tell a project's name.
+        return new CloudAccount("the Hetzner Cloud project of HCLOUD_TOKEN", warnings);
+    }
+
+    private void checkNetwork(String name, String zone) throws RemoteException, InterruptedException {
+        JsonNode subnets = named("networks", "network", name).path("subnets");
+        if (!zone.isEmpty()
+                && subnets.valueStream()
+                        .noneMatch(subnet ->
+                                subnet.path("network_zone").asString("").equals(zone))) {
+            throw new UserError("The Hetzner network \"" + name + "\" has no subnet in " + zone
+                    + ", the network zone of this location. Add one, or choose another network or location.");
+        }
+    }
+
+    private static void checkAvailability(JsonNode type, String location, List<String> warnings) {
+        String name = type.path("name").asString("");
+        JsonNode offer =
+                choose(type.path("locations").valueStream().toList(), "location for server_type " + name, location);
+        String end = offer.at("/deprecation/unavailable_after").asString("");
+        if (!end.isEmpty()) {
+            warnings.add("The server_type " + name + " is deprecated in " + location
+                    + ". Hetzner creates no such servers after " + end + ".");
+        } else if (!offer.path("available").asBoolean(true)) {
+            warnings.add("Hetzner currently has no " + name + " available in " + location + ".");
+        }
+    }
+
+    private void checkImage(String image, String architecture) throws RemoteException, InterruptedException {
+        if (!image.matches("[0-9]+")) {
+            choose(
+                    client.list(
+                            "images",
+                            "include_deprecated=true"
+                                    + (architecture.isEmpty() ? "" : "&architecture=" + architecture)),
+                    architecture.isEmpty() ? "image" : "image for " + architecture + " servers",
+                    image);
+        } else if (client.find("images/" + image, "image")
+                .filter(found -> architecture.isEmpty()
+                        || found.path("architecture").asString("").equals(architecture))
+                .isEmpty()) {
+            throw new UserError(
+                    "The Hetzner project has no image " + image + " for this server_type. Run `hcloud image list`.");
+        }
+    }
+
+    JsonNode named(String collection, String setting, String name) throws RemoteException, InterruptedException {
+        return choose(client.list(collection, ""), setting, name);
+    }
+
+    private static JsonNode choose(List<JsonNode> choices, String setting, String name) {
+        List<String> names =
+                choices.stream().map(choice -> choice.path("name").asString("")).toList();
+        if (!names.contains(name)) {
+            List<String> valid = names.stream()
+                    .filter(each -> !each.isEmpty())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            throw new UserError("\"" + name + "\" is not a valid " + setting + " at Hetzner. "
+                    + NameSuggester.hint(name, valid).map(hint -> hint + " ").orElse("")
+                    + (valid.isEmpty() ? "The project has none." : "Valid values: " + String.join(", ", valid) + "."));
+        }
+        return choices.get(names.indexOf(name));
+    }
+}

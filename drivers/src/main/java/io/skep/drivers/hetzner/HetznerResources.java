@@ -1,0 +1,117 @@
+package io.skep.drivers.hetzner;
+
+import io.skep.drivers.HostTag;
+import io.skep.drivers.support.IdempotentCreate;
+import io.skep.plans.remote.RemoteException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Manages what a server depends on. A host's firewall is created first and deleted last, so it marks a host that may
+ * have leftovers. Names are unique in a project, so repeating a request cannot create a duplicate.
+ */
+record HetznerResources(HetznerClient client, HostTag tag) {
+    static final List<String> SHARED = List.of("placement_groups", "networks", "ssh_keys");
+    /** Outside Docker's default pools, and far from the first overlay subnets in 10.0.0.0/8. */
+    private static final String IP_RANGE = "172.16.0.0/16";
+
+    private static final int GROUP_SIZE = 10;
+
+    /** Creates the host's firewall, or replaces its rules. */
+    long firewall(HetznerSettings settings) throws RemoteException, InterruptedException {
+        Map<String, Object> rules = Map.of("rules", settings.firewallRules());
+        List<JsonNode> existing = client.list("firewalls", HetznerLabels.selector(tag));
+        if (existing.isEmpty()) {
+            return ensure("firewall", "skep-" + HetznerLabels.id(tag), HetznerLabels.forHost(tag, Map.of()), rules);
+        }
+        long id = existing.getFirst().path("id").asLong();
+        client.awaitActions(client.post("firewalls/" + id + "/actions/set_rules", rules));
+        return id;
+    }
+
+    long network(HetznerSettings settings) throws RemoteException, InterruptedException {
+        HetznerCatalog catalog = new HetznerCatalog(client);
+        if (!settings.text("network").isEmpty()) {
+            return catalog.named("networks", "network", settings.text("network"))
+                    .path("id")
+                    .asLong();
+        }
+        String zone = catalog.named("locations", "location", settings.text("location"))
+                .path("network_zone")
+                .asString("");
+        return ensureShared(
+                "network",
+                zone,
+                Map.of(
+                        "ip_range",
+                        IP_RANGE,
+                        "subnets",
+                        List.of(Map.of("type", "cloud", "network_zone", zone, "ip_range", IP_RANGE))));
+    }
+
+    /** Registers the login key. Without a key, Hetzner gives root an expired password and emails it. */
+    long sshKey(String publicKey) throws RemoteException, InterruptedException {
+        // A project holds a key only once, under whatever name it was first registered.
+        String encodedKey = publicKey.split(" ", 3)[1];
+        for (JsonNode key : client.list("ssh_keys", "")) {
+            if (key.path("public_key").asString("").contains(encodedKey)) {
+                return key.path("id").asLong();
+            }
+        }
+        return ensureShared("ssh_key", HetznerLabels.digest(publicKey), Map.of("public_key", publicKey));
+    }
+
+    /** Returns the first placement group that has room. */
+    long placementGroup() throws RemoteException, InterruptedException {
+        List<JsonNode> groups = client.list("placement_groups", HetznerLabels.selector(tag.owner()));
+        for (int number = 1; ; number++) {
+            String suffix = "spread-" + number;
+            if (groups.stream()
+                    .noneMatch(group -> group.path("name").asString("").endsWith(suffix)
+                            && group.path("servers").size() >= GROUP_SIZE)) {
+                return ensureShared("placement_group", suffix, Map.of("type", "spread"));
+            }
+        }
+    }
+
+    /** Returns whether another host of the topology exists, even in part. */
+    boolean hasOtherHosts() throws RemoteException, InterruptedException {
+        for (String collection : List.of("firewalls", "servers")) {
+            if (client.list(collection, HetznerLabels.selector(tag.owner())).stream()
+                    .anyMatch(object -> !new HetznerLabels(object).identifies(tag))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long ensureShared(String kind, String suffix, Map<String, Object> fields)
+            throws RemoteException, InterruptedException {
+        String owner = HetznerLabels.id(tag.owner());
+        return ensure(kind, "skep-" + owner + "-" + suffix, Map.of(HetznerLabels.OWNER, owner), fields);
+    }
+
+    private long ensure(String kind, String name, Map<String, String> labels, Map<String, Object> fields)
+            throws RemoteException, InterruptedException {
+        IdempotentCreate.ApiCall<Optional<JsonNode>> find =
+                () -> client.list(kind + "s", "name=" + name).stream().findFirst();
+        Map<String, Object> request = new TreeMap<>(fields);
+        request.putAll(Map.of("name", name, "labels", labels));
+        try {
+            return IdempotentCreate.findOrCreate(
+                            find, () -> client.post(kind + "s", request).path(kind))
+                    .path("id")
+                    .asLong();
+        } catch (HetznerApiException e) {
+            if (!e.code().equals("uniqueness_error")) {
+                throw e;
+            }
+            return client.poll("the " + kind + " " + name + " to be listed", find)
+                    .path("id")
+                    .asLong();
+        }
+    }
+}

@@ -1,0 +1,388 @@
+package io.skep.drivers.hetzner;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.contract.CloudFaults;
+import io.skep.drivers.contract.MockCloud;
+import io.skep.drivers.contract.SimulatedTime;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A mock of the Hetzner Cloud API that rejects what the published specification forbids. */
+public final class FakeHetzner implements MockCloud, CloudFaults {
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final Map<String, Set<String>> FIELDS = Map.of(
+            "servers",
+            Set.of(
+                    "name",
+                    "labels",
+                    "location",
+                    "server_type",
+                    "image",
+                    "user_data",
+                    "ssh_keys",
+                    "networks",
+                    "firewalls",
+                    "placement_group"),
+            "firewalls",
+            Set.of("name", "labels", "rules"),
+            "networks",
+            Set.of("name", "labels", "ip_range", "subnets"),
+            "ssh_keys",
+            Set.of("name", "labels", "public_key"),
+            "placement_groups",
+            Set.of("name", "labels", "type"));
+    private static final JsonNode CATALOG = JSON.readTree("""
+            {
+              "locations": [
+                {"name": "fsn1", "network_zone": "eu-central"},
+                {"name": "nbg1", "network_zone": "eu-central"},
+                {"name": "ash", "network_zone": "us-east"}
+              ],
+              "images": [{"name": "debian-13", "architecture": "x86"}, {"name": "ubuntu-24.04", "architecture": "arm"}],
+              "server_types": [
+                {"name": "cx23", "architecture": "x86", "locations": [{"name": "fsn1"}, {"name": "nbg1"}]},
+                {"name": "cax11", "architecture": "arm", "locations": [
+                  {"name": "fsn1", "available": false},
+                  {"name": "nbg1", "deprecation": {"unavailable_after": "2030-01-01T00:00:00Z"}}
+                ]}
+              ]
+            }
+            """);
+
+    private static final class Rejection extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        final int status;
+
+        Rejection(int status, String code) {
+            super(code);
+            this.status = status;
+        }
+    }
+
+    final SimulatedTime time = new SimulatedTime();
+    final Map<String, ObjectNode> stored = new TreeMap<>();
+    private final IdentityHashMap<JsonNode, Integer> hidden = new IdentityHashMap<>();
+    private final Map<String, Runnable> actions = new TreeMap<>();
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private volatile Optional<Guests> guests = Optional.empty();
+    private int lastId;
+    private int throttled;
+    private int lag;
+    private int untilLoss;
+    private int pageSize = 50;
+    private int tokenLife = Integer.MAX_VALUE;
+    private boolean lost;
+    private boolean moving;
+    private String shortage = "";
+
+    public FakeHetzner() throws IOException {
+        server.createContext("/v1/", this::serve);
+        server.start();
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            JsonNode body = JSON.readTree(exchange.getRequestBody().readAllBytes());
+            String path = exchange.getRequestURI().getPath().substring(4);
+            boolean write = !exchange.getRequestMethod().equals("GET");
+            int status = exchange.getRequestMethod().equals("POST") ? 201 : 200;
+            Object reply;
+            List<Runnable> guestCalls = new ArrayList<>();
+            synchronized (this) {
+                try {
+                    require(
+                            tokenLife-- > 0
+                                    && "Bearer mock-token"
+                                            .equals(exchange.getRequestHeaders().getFirst("Authorization")),
+                            401,
+                            "unauthorized");
+                    if (throttled > 0) {
+                        throttled--;
+                        exchange.getResponseHeaders()
+                                .add("RateLimit-Reset", "" + (time.instant().getEpochSecond() + 3600));
+                        throw new Rejection(429, "rate_limit_exceeded");
+                    }
+                    reply = switch (exchange.getRequestMethod()) {
+                        case "POST" -> post(path, body, guestCalls);
+                        case "PUT" -> Map.of("server", get(path).set("labels", body.required("labels")));
+                        case "DELETE" -> delete(path, guestCalls);
+                        default ->
+                            read(path, String.valueOf(exchange.getRequestURI().getQuery()));
+                    };
+                } catch (Rejection e) {
+                    status = e.status;
+                    reply = Map.of("error", Map.of("code", e.getMessage(), "message", e.getMessage()));
+                }
+            }
+            guestCalls.forEach(Runnable::run);
+            synchronized (this) {
+                if (write && status < 300 && --untilLoss == 0) {
+                    lost = true;
+                    return;
+                }
+            }
+            byte[] bytes = JSON.writeValueAsBytes(reply);
+            // Closing avoids the delayed acknowledgement that slows a reused connection.
+            exchange.getResponseHeaders().add("Connection", "close");
+            if (reply.equals(Map.of())) {
+                exchange.sendResponseHeaders(204, -1);
+                return;
+            }
+            exchange.sendResponseHeaders(status, bytes.length);
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    private Object read(String path, String query) {
+        if (path.startsWith("actions/")) {
+            Runnable effect = actions.remove(path);
+            if (effect != null) {
+                effect.run();
+            }
+            return Map.of("action", Map.of("status", effect == null ? "success" : "running"));
+        }
+        if (path.contains("/")) {
+            require(visible(get(path)), 404, "not_found");
+            return Map.of(path.replaceAll("s/.*", ""), get(path));
+        }
+        Map<String, String> parameters = new TreeMap<>();
+        for (String pair : query.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            parameters.put(parts[0], parts[1]);
+        }
+        String[] selector = parameters.getOrDefault("label_selector", "").split("=", 2);
+        List<JsonNode> items = (CATALOG.has(path)
+                        ? CATALOG.path(path).valueStream().toList()
+                        : all(path))
+                .stream()
+                        .filter(item -> Set.of("name", "architecture").stream()
+                                .allMatch(field -> !parameters.containsKey(field)
+                                        || item.path(field).asString().equals(parameters.get(field))))
+                        .filter(item -> selector[0].isEmpty()
+                                || (item.path("labels").has(selector[0])
+                                        && (selector.length == 1
+                                                || item.path("labels")
+                                                        .path(selector[0])
+                                                        .asString()
+                                                        .equals(selector[1]))))
+                        .filter(this::visible)
+                        .toList();
+        int page = Integer.parseInt(parameters.getOrDefault("page", "1"));
+        return Map.of(
+                path,
+                items.stream().skip((page - 1L) * pageSize).limit(pageSize).toList(),
+                "meta",
+                Map.of("pagination", page * pageSize < items.size() ? Map.of("next_page", page + 1) : Map.of()));
+    }
+
+    private boolean visible(JsonNode item) {
+        return hidden.merge(item, -1, Integer::sum) < 0;
+    }
+
+    synchronized List<JsonNode> all(String kind) {
+        return stored.keySet().stream()
+                .filter(key -> key.startsWith(kind + "/"))
+                .<JsonNode>map(this::get)
+                .toList();
+    }
+
+    private ObjectNode get(String path) {
+        return Optional.ofNullable(stored.get(path)).orElseThrow(() -> new Rejection(404, "not_found"));
+    }
+
+    private Object post(String path, JsonNode body, List<Runnable> guestCalls) {
+        if (path.contains("/actions/")) {
+            ObjectNode target = get(path.replaceAll("/actions/.*", ""));
+            return Map.of(
+                    "action",
+                    action(
+                            switch (path.replaceAll(".*/", "")) {
+                                case "set_rules" -> () -> target.set("rules", body.path("rules"));
+                                case "shutdown", "poweroff" -> () -> target.put("status", "off");
+                                case "poweron" ->
+                                    () -> {
+                                        target.put("status", "running");
+                                        if (moving) {
+                                            target.withObject("/public_net/ipv4")
+                                                    .put("ip", "127.0.9.9");
+                                        }
+                                    };
+                                default -> throw new Rejection(404, "not_found");
+                            }));
+        }
+        require(FIELDS.getOrDefault(path, Set.of()).containsAll(body.propertyNames()), 400, "invalid_input");
+        body.path("labels")
+                .forEach(value -> require(
+                        value.asString().matches("([A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?)?"), 400, "invalid_input"));
+        require(
+                all(path).stream()
+                        .noneMatch(other -> other.path("name").equals(body.path("name"))
+                                || (body.has("public_key")
+                                        && other.path("public_key").equals(body.path("public_key")))),
+                409,
+                "uniqueness_error");
+        int id = ++lastId;
+        ObjectNode object = ((ObjectNode) body.deepCopy()).put("id", id);
+        Map<String, Object> reply = new TreeMap<>(Map.of(path.substring(0, path.length() - 1), object));
+        if (path.equals("servers")) {
+            require(shortage.isEmpty(), shortage.equals("resource_unavailable") ? 412 : 403, shortage);
+            require(body.path("name").asString().matches("[A-Za-z0-9.-]{1,63}"), 400, "invalid_input");
+            get("ssh_keys/" + body.at("/ssh_keys/0"));
+            get("networks/" + body.at("/networks/0"));
+            get("firewalls/" + body.at("/firewalls/0/firewall"));
+            if (body.has("placement_group")) {
+                var members =
+                        get("placement_groups/" + body.path("placement_group")).withArrayProperty("servers");
+                require(members.size() < 10, 422, "placement_error");
+                members.add(id);
+            }
+            List.of("location", "server_type", "image")
+                    .forEach(name -> object.putObject(name).set("name", body.path(name)));
+            object.put("status", "running");
+            guestCalls.add(() -> {
+                Guests.Addresses addresses = guests.map(host -> host.boot(
+                                body.path("name").asString(),
+                                body.path("user_data").asString().getBytes(StandardCharsets.UTF_8)))
+                        .orElse(new Guests.Addresses("127.0.8." + id % 250, "172.16.0." + id % 250));
+                object.withObject("/public_net/ipv4").put("ip", addresses.publicAddress());
+                object.putArray("private_net").addObject().put("ip", addresses.privateAddress());
+            });
+            reply.put("action", action(() -> {}));
+        }
+        stored.put(path + "/" + id, object);
+        hidden.put(object, lag);
+        return reply;
+    }
+
+    private Object delete(String path, List<Runnable> guestCalls) {
+        String name = get(path).path("name").asString();
+        require(
+                all("servers").stream().noneMatch(each -> path.equals("firewalls/" + each.at("/firewalls/0/firewall"))),
+                422,
+                "resource_in_use");
+        stored.remove(path);
+        if (!path.startsWith("servers/")) {
+            return Map.of();
+        }
+        stored.values().stream()
+                .filter(group -> group.has("servers"))
+                .forEach(group -> group.withArrayProperty("servers").removeIf(id -> path.equals("servers/" + id)));
+        guestCalls.add(() -> guests.ifPresent(host -> host.remove(name)));
+        return Map.of("action", action(() -> {}));
+    }
+
+    private Object action(Runnable effect) {
+        actions.put("actions/" + ++lastId, effect);
+        return Map.of("id", lastId, "status", "running");
+    }
+
+    private static void require(boolean condition, int status, String code) {
+        if (!condition) {
+            throw new Rejection(status, code);
+        }
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return Map.of(
+                "HCLOUD_TOKEN",
+                "mock-token",
+                "HCLOUD_ENDPOINT",
+                "http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
+    }
+
+    @Override
+    public void runMachinesOn(Guests guests) {
+        this.guests = Optional.of(guests);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+
+    @Override
+    public synchronized int objects() {
+        return stored.size();
+    }
+
+    @Override
+    public synchronized Duration throttle(int requests) {
+        throttled = requests;
+        // RateLimit-Reset tells when the whole limit is restored, not when to resume.
+        return Duration.ZERO;
+    }
+
+    @Override
+    public synchronized Duration waited() {
+        return time.slept();
+    }
+
+    @Override
+    public synchronized void paginate() {
+        pageSize = 1;
+    }
+
+    @Override
+    public synchronized void lagReads(int reads) {
+        lag = reads;
+    }
+
+    @Override
+    public synchronized boolean expireTokenAfter(int requests) {
+        tokenLife = requests;
+        return false;
+    }
+
+    @Override
+    public synchronized void exhaustCapacity() {
+        shortage = "resource_unavailable";
+    }
+
+    @Override
+    public synchronized void exhaustQuota() {
+        shortage = "resource_limit_exceeded";
+    }
+
+    @Override
+    public synchronized void loseResponseTo(int mutation) {
+        untilLoss = mutation;
+        lost = false;
+    }
+
+    @Override
+    public synchronized boolean responseWasLost() {
+        return lost;
+    }
+
+    @Override
+    public synchronized void changeAddressOnStart() {
+        moving = true;
+    }
+
+    @Override
+    public synchronized void clear() {
+        throttled = 0;
+        lag = 0;
+        untilLoss = 0;
+        pageSize = 50;
+        tokenLife = Integer.MAX_VALUE;
+        moving = false;
+        shortage = "";
+        hidden.clear();
+    }
+}

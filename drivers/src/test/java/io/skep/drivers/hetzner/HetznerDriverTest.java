@@ -1,0 +1,229 @@
+package io.skep.drivers.hetzner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.LoginKey;
+import io.skep.drivers.Site;
+import io.skep.drivers.Tagged;
+import io.skep.drivers.contract.CloudFaults;
+import io.skep.drivers.contract.ExampleRunner;
+import io.skep.drivers.contract.PoweredContract;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+class HetznerDriverTest extends PoweredContract {
+    private final FakeHetzner cloud = new FakeHetzner();
+    private final HttpTransport transport = JdkHttpTransport.forCloud(Optional.empty());
+
+    HetznerDriverTest() throws IOException {}
+
+    @AfterEach
+    void stop() {
+        cloud.close();
+    }
+
+    @Override
+    protected Driver driver() {
+        return new HetznerDriver(cloud.environment(), transport, cloud.time, cloud.time);
+    }
+
+    @Override
+    protected Driver dyingAfter(int mutations) {
+        AtomicInteger remaining = new AtomicInteger(mutations);
+        return new HetznerDriver(
+                cloud.environment(),
+                request -> {
+                    HttpResponse<byte[]> response = transport.send(request);
+                    if (!request.method().equals("GET") && remaining.decrementAndGet() == 0) {
+                        throw new Killed(request.toString());
+                    }
+                    return response;
+                },
+                cloud.time,
+                cloud.time);
+    }
+
+    @Override
+    protected int objects() {
+        return cloud.objects();
+    }
+
+    @Override
+    protected Optional<CloudFaults> faults() {
+        return Optional.of(cloud);
+    }
+
+    @Override
+    protected Object foreign(HostTag tag) {
+        cloud.stored.put(
+                "servers/999",
+                JsonMapper.shared().createObjectNode().put("id", 999).put("name", HetznerServers.nameOf(tag)));
+        return foreignNow(tag);
+    }
+
+    @Override
+    protected Object foreignNow(HostTag tag) {
+        return String.valueOf(cloud.stored.get("servers/999"));
+    }
+
+    @Override
+    protected Map<String, Value> settings() {
+        return Map.of(
+                "location",
+                Values.text("fsn1"),
+                "spread",
+                Values.bool(true),
+                "ssh_from",
+                Values.texts(List.of("198.51.100.7/24")));
+    }
+
+    @Test
+    void starts_a_second_placement_group_and_lists_hosts_by_their_labels() throws Exception {
+        Site site = sites().site(settings());
+        List<HostTag> tags = new ArrayList<>();
+        for (int host = 0; host < 11; host++) {
+            tags.add(sites().tag("a_long_name".repeat(6) + host));
+            driver().create(site, tags.getLast());
+        }
+        assertThat(cloud.all("placement_groups").stream()
+                        .map(group -> group.path("servers").size()))
+                .containsExactlyInAnyOrder(10, 1);
+        assertThat(driver().ours(site)).map(Tagged::tag).containsExactlyInAnyOrderElementsOf(tags);
+        assertThat(cloud.all("firewalls").getFirst().at("/rules/0/source_ips/0").asString())
+                .isEqualTo("198.51.100.0/24");
+    }
+
+    @Test
+    void checks_the_account_without_writing() throws Exception {
+        assertThat(dyingAfter(1).checkAccount(sites().site(settings()))).isPresent();
+        for (String setting : List.of("location", "server_type", "image", "network")) {
+            assertThatThrownBy(() -> dyingAfter(1).checkAccount(sites().site(Map.of(setting, Values.text("wrong")))))
+                    .isInstanceOf(UserError.class)
+                    .hasMessageContaining("not a valid " + setting);
+        }
+    }
+
+    @Test
+    void checks_that_the_settings_fit_together() throws Exception {
+        assertThatThrownBy(() -> check("location", "fsn2")).hasMessageContaining("Did you mean \"fsn1\"?");
+        assertThatThrownBy(() -> check("location", "ash", "server_type", "cx23"))
+                .hasMessageContaining("location for server_type cx23");
+        assertThatThrownBy(() -> check("server_type", "cax11", "image", "debian-13"))
+                .hasMessageContaining("image for arm servers");
+        assertThat(check("server_type", "cax11", "location", "fsn1"))
+                .singleElement()
+                .asString()
+                .contains("no cax11 available");
+        assertThat(check("server_type", "cax11", "location", "nbg1"))
+                .singleElement()
+                .asString()
+                .contains("deprecated");
+
+        driver().create(sites().site(settings()), sites().tag("alpha"));
+        String network = cloud.all("networks").getFirst().path("name").asString();
+        assertThat(check("network", network, "location", "nbg1")).isEmpty();
+        assertThatThrownBy(() -> check("network", network, "location", "ash"))
+                .hasMessageContaining("no subnet in us-east");
+    }
+
+    private List<String> check(String... namesAndValues) throws Exception {
+        Map<String, Value> settings = new TreeMap<>();
+        for (int index = 0; index < namesAndValues.length; index += 2) {
+            settings.put(namesAndValues[index], Values.text(namesAndValues[index + 1]));
+        }
+        return dyingAfter(1).checkAccount(sites().site(settings)).orElseThrow().warnings();
+    }
+
+    @Test
+    void is_unavailable_without_a_token_and_rejects_a_wrong_one() {
+        Map<String, String> environment = new TreeMap<>(cloud.environment());
+        Driver driver = new HetznerDriver(environment, transport, cloud.time, cloud.time);
+        environment.remove("HCLOUD_TOKEN");
+        assertThatThrownBy(() -> driver.checkAccount(sites().site(settings())))
+                .isInstanceOf(DriverUnavailableException.class);
+        environment.put("HCLOUD_TOKEN", "revoked");
+        assertThatThrownBy(() -> driver.checkAccount(sites().site(settings())))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("rejected HCLOUD_TOKEN")
+                .hasMessageNotContaining("revoked");
+    }
+
+    @Test
+    void updates_labels_and_open_ports_in_place() throws Exception {
+        HostTag tag = sites().tag("alpha");
+        Map<String, Value> settings = new TreeMap<>(settings());
+        settings.put("labels", Values.textEntries(Map.of("old", "1")));
+        Found created = driver().create(sites().site(settings), tag);
+        settings.put("labels", Values.textEntries(Map.of("new", "2")));
+        settings.put("open_ports", Values.texts(List.of("53/udp")));
+
+        driver().create(sites().site(settings), tag);
+
+        assertThat(driver().find(sites().site(settings), tag)).contains(created);
+        assertThat(cloud.all("servers").getFirst().path("labels").propertyNames())
+                .contains("new")
+                .doesNotContain("old");
+        assertThat(cloud.all("firewalls").getFirst().at("/rules/1/protocol").asString())
+                .isEqualTo("udp");
+    }
+
+    @Test
+    void uses_and_keeps_a_login_key_that_the_project_has_under_another_name() throws Exception {
+        Site site = sites().site(settings());
+        cloud.stored.put(
+                "ssh_keys/999",
+                JsonMapper.shared()
+                        .createObjectNode()
+                        .put("id", 999)
+                        .put("name", "mine")
+                        .put("public_key", new LoginKey(site, "hetzner").ensure()));
+
+        assertThat(driver().create(site, sites().tag("alpha")).ready()).isTrue();
+        driver().destroy(site, sites().tag("alpha"));
+
+        assertThat(cloud.stored).containsOnlyKeys("ssh_keys/999");
+    }
+
+    @Test
+    void rejects_what_hetzner_would_refuse() {
+        assertThat(driver().problems(Entries.of(settings()))).isEmpty();
+        assertThat(driver().problems(Entries.of(Map.of(
+                        "ssh_from",
+                        Values.texts(List.of("home")),
+                        "open_ports",
+                        Values.texts(List.of("0")),
+                        "user_data",
+                        Values.text("#".repeat(32_000)),
+                        "labels",
+                        Values.textEntries(Map.of("team", "a b"))))))
+                .hasSize(4);
+    }
+
+    @Tag("slow")
+    @Tag("clouds")
+    @Test
+    void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
+        new ExampleRunner("hetzner", folder, cloud.environment()).run(text -> text, this::objects);
+    }
+}
