@@ -41,7 +41,7 @@ host "worker" {
   driver "aws" {
     region        = var.region
     zones         = local.zones
-    instance_type = "t3.medium"
+    instance_type = "c7i-flex.large"
     spot          = true
     ssh_from      = var.ssh_from
     open_ports    = ["80"]

@@ -1,6 +1,8 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
+import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
@@ -11,6 +13,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -19,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provisions hosts as Amazon EC2 instances. The AWS SDK is not loaded until a host is first looked up, created or
  * destroyed, so parsing and validating a topology do not need it.
+ *
+ * <p>An external host's {@code id} is its instance ID ({@code InstanceId} in Docker Machine's config.json), which the
+ * settings {@code region} and {@code endpoint} locate. A key pair is given by its name ({@code KeyName}).
  */
-public final class AwsDriver implements Driver, PowerControl {
+public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
 
     private final Supplier<Ec2Hosts> hostsFactory;
     private @Nullable Ec2Hosts hosts;
@@ -28,7 +34,7 @@ public final class AwsDriver implements Driver, PowerControl {
     /** Creates a driver that finds credentials the same way as the AWS CLI. */
     public AwsDriver() {
         // Not a method reference, which would load Ec2Hosts and the SDK immediately.
-        this(() -> Ec2Hosts.withDefaults());
+        this(() -> Ec2Hosts.withEnvironment(System.getenv()));
     }
 
     AwsDriver(Supplier<Ec2Hosts> hostsFactory) {
@@ -83,7 +89,9 @@ public final class AwsDriver implements Driver, PowerControl {
     /** Returns the supported power states. AWS can terminate a one-time spot instance but cannot stop it. */
     @Override
     public Set<Power> supportedPowerStates(Entries settings) {
-        return Values.boolOf(settings, "spot").orElse(false) ? Set.of(Power.ON) : Set.of(Power.OFF, Power.ON);
+        return Values.boolOf(settings, "spot").orElse(false)
+                ? Set.of(Power.ON)
+                : Set.of(Power.OFF, Power.KILLED, Power.ON);
     }
 
     @Override
@@ -91,13 +99,39 @@ public final class AwsDriver implements Driver, PowerControl {
         if (desired == Power.ON) {
             hosts().start(site, tag);
         } else {
-            hosts().stop(site, tag);
+            hosts().stop(site, tag, desired);
         }
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         hosts().destroy(site, tag);
+    }
+
+    @Override
+    public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
+        return Optional.of(hosts().checkAccount(site));
+    }
+
+    @Override
+    public Driver withEnvironment(Map<String, String> environment) {
+        return new AwsDriver(() -> Ec2Hosts.withEnvironment(environment));
+    }
+
+    @Override
+    public Optional<ExternalHost> findExternal(Site site, String id) throws RemoteException, InterruptedException {
+        return hosts().external(site, id).find(id);
+    }
+
+    @Override
+    public void setExternalPower(Site site, String id, Power desired) throws RemoteException, InterruptedException {
+        hosts().external(site, id).setPower(id, desired);
+    }
+
+    @Override
+    public void destroyExternal(Site site, String id, Optional<String> keyPair)
+            throws RemoteException, InterruptedException {
+        hosts().external(site, id).destroy(id, keyPair);
     }
 
     private synchronized Ec2Hosts hosts() {

@@ -6,6 +6,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Checks settings that already match the schema and reports each problem in complete sentences. Makes no API requests
@@ -14,6 +15,10 @@ import java.util.List;
 record AwsSettingsValidator(Entries settings, List<String> problems) {
 
     private static final long GIB = 1L << 30;
+    // EC2 allows 50 tags on a resource, and skep puts six on an instance.
+    private static final int MAX_TAGS = 44;
+    private static final int MAX_TAG_KEY = 128;
+    private static final int MAX_TAG_VALUE = 256;
 
     AwsSettingsValidator(Entries settings) {
         this(settings, new ArrayList<>());
@@ -32,10 +37,26 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
         if (isSet("spot_price") && !Values.boolOf(settings, "spot").orElse(false)) {
             problems.add("spot_price applies only to spot instances. Set spot = true as well.");
         }
-        Values.textMapOf(settings, "tags").keySet().stream()
-                .filter(tag -> tag.startsWith("aws:") || tag.startsWith("io.skep.") || tag.equals("Name"))
-                .forEach(tag -> problems.add("tags: \"" + tag + "\" is reserved for AWS or skep. Use another key."));
+        checkTags();
         return problems;
+    }
+
+    private void checkTags() {
+        Map<String, String> tags = Values.textMapOf(settings, "tags");
+        tags.forEach((key, value) -> {
+            if (key.startsWith("aws:") || key.startsWith("io.skep.") || key.equals("Name")) {
+                problems.add("tags: \"" + key + "\" is reserved for AWS or skep. Use another key.");
+            }
+            if (key.codePointCount(0, key.length()) > MAX_TAG_KEY
+                    || value.codePointCount(0, value.length()) > MAX_TAG_VALUE) {
+                problems.add("tags: \"" + key + "\" is too long. EC2 allows " + MAX_TAG_KEY
+                        + " characters in a key and " + MAX_TAG_VALUE + " in a value.");
+            }
+        });
+        if (tags.size() > MAX_TAGS) {
+            problems.add("tags has " + tags.size() + " entries, but EC2 has room for " + MAX_TAGS
+                    + " besides skep's own. Remove some.");
+        }
     }
 
     private void checkSshAccess() {

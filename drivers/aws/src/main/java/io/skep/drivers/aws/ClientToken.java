@@ -20,16 +20,18 @@ final class ClientToken {
     /**
      * Returns the token for a host's next instance.
      *
-     * @param terminatedIds the IDs of the host's terminated instances that EC2 still lists. EC2 remembers their tokens for as
-     *     long as it lists them.
+     * @param groups the IDs of the host's security groups. Its own group is deleted with it, so a host that is created
+     *     again does not repeat the tokens of its predecessors.
+     * @param spent the IDs of the host's terminated instances that EC2 still lists, and the tokens that it has refused
      */
-    static String of(HostTag tag, SortedSet<String> terminatedIds) {
+    static String of(HostTag tag, List<String> groups, SortedSet<String> spent) {
         return sha256Hex(List.of(
                 tag.owner().topology(),
                 tag.owner().lineage(),
                 tag.address().toString(),
                 tag.name(),
-                String.join(" ", terminatedIds)));
+                String.join(" ", groups),
+                String.join(" ", spent)));
     }
 
     private static String sha256Hex(Collection<String> parts) {

@@ -1,6 +1,7 @@
 package io.skep.drivers.aws;
 
 import io.skep.plans.remote.RemoteException;
+import java.util.Set;
 
 /** Signals an error response from EC2. The error code identifies the cause. */
 final class Ec2ApiException extends RemoteException {
@@ -23,6 +24,17 @@ final class Ec2ApiException extends RemoteException {
     /** Returns the EC2 error code, such as {@code InvalidGroup.Duplicate}. */
     String code() {
         return code;
+    }
+
+    boolean isThrottled() {
+        return Set.of("RequestLimitExceeded", "Throttling", "ThrottlingException")
+                .contains(code);
+    }
+
+    /** Returns whether the credentials are valid, but their policy does not allow the request. */
+    boolean isForbidden() {
+        return Set.of("UnauthorizedOperation", "AccessDenied", "AccessDeniedException")
+                .contains(code);
     }
 
     /** Returns whether the resource does not exist or is not visible yet. */

@@ -1,19 +1,23 @@
 package io.skep.drivers.aws;
 
 import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.aws.credentials.AwsCredentials;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
+import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.Ec2ClientBuilder;
 
@@ -28,13 +32,19 @@ final class Ec2Clients {
     private final AwsCredentialsProvider credentials;
     private final RetryPolicy stateChangePolicy;
     private final RetryPolicy consistencyPolicy;
-    private final Map<ClientKey, Ec2Region> clients = new ConcurrentHashMap<>();
+    private final RetryPolicy.Sleeper sleeper;
+    private final Map<String, String> environment;
+    private final Map<ClientKey, Ec2Client> clients = new ConcurrentHashMap<>();
 
     Ec2Clients(
             SdkHttpClient http,
             AwsCredentialsProvider credentials,
             RetryPolicy stateChangePolicy,
-            RetryPolicy consistencyPolicy) {
+            RetryPolicy consistencyPolicy,
+            RetryPolicy.Sleeper sleeper,
+            Map<String, String> environment) {
+        this.sleeper = sleeper;
+        this.environment = environment;
         this.http = http;
         this.credentials = credentials;
         this.stateChangePolicy = stateChangePolicy;
@@ -45,23 +55,22 @@ final class Ec2Clients {
      * Returns the client for a region.
      *
      * @param endpoint a URL that overrides the region's default endpoint and {@code AWS_ENDPOINT_URL}
-     * @throws DriverUnavailableException if no credentials are found
+     * @throws DriverUnavailableException if there are no usable credentials
      */
-    Ec2Region forRegion(String region, Optional<String> endpoint) throws DriverUnavailableException {
+    Ec2Region forRegion(String region, Optional<String> endpoint, Consumer<String> progress)
+            throws DriverUnavailableException {
         try {
             credentials.resolveCredentials();
         } catch (SdkClientException e) {
-            throw new DriverUnavailableException(
-                    "No AWS credentials were found. Like the AWS CLI, skep uses the variables AWS_ACCESS_KEY_ID"
-                            + " and AWS_SECRET_ACCESS_KEY, the profile in ~/.aws that AWS_PROFILE names, a web identity,"
-                            + " or the role of this machine. Run `aws configure` or `aws sso login`.");
+            throw new DriverUnavailableException(String.valueOf(e.getMessage()));
         }
-        return clients.computeIfAbsent(new ClientKey(region, endpoint), this::createClient);
+        Ec2Client client = clients.computeIfAbsent(new ClientKey(region, endpoint), this::createClient);
+        return new Ec2Region(client, region, stateChangePolicy, consistencyPolicy, sleeper, progress);
     }
 
     /** Returns the regions that are enabled for the account. */
-    List<String> listRegions() throws RemoteException, InterruptedException {
-        return forRegion(defaultRegion(), Optional.empty())
+    List<String> listRegions(Consumer<String> progress) throws RemoteException, InterruptedException {
+        return forRegion(defaultRegion(), Optional.empty(), progress)
                 .call("DescribeRegions", ec2 -> ec2.describeRegions().regions())
                 .stream()
                 .map(region -> region.regionName())
@@ -70,26 +79,60 @@ final class Ec2Clients {
     }
 
     /**
-     * Returns the region that the AWS CLI would use. If none is configured, returns us-east-1, which every account has.
+     * Returns the credentials for a run that is about to create hosts.
+     *
+     * @throws DriverUnavailableException if none are configured
+     * @throws UserError if the configured ones cannot be used
      */
-    private static String defaultRegion() {
+    software.amazon.awssdk.auth.credentials.AwsCredentials requireCredentials() throws DriverUnavailableException {
         try {
-            return DefaultAwsRegionProviderChain.builder().build().getRegion().id();
+            return credentials.resolveCredentials();
         } catch (SdkClientException e) {
-            return Region.US_EAST_1.id();
+            if (AwsCredentials.isUnconfigured(e)) {
+                throw new DriverUnavailableException(String.valueOf(e.getMessage()));
+            }
+            throw new UserError(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private Ec2Region createClient(ClientKey key) {
+    /** Returns the configured region, or us-east-1, which every account has. Never asks the instance metadata service. */
+    private String defaultRegion() throws DriverUnavailableException {
+        try {
+            return AwsCredentials.defaultRegion(Optional.empty(), environment).orElse(Region.US_EAST_1.id());
+        } catch (SdkClientException e) {
+            throw new DriverUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<String> configuredEndpoint() {
+        if (Boolean.parseBoolean(environment.get("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"))) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(
+                        environment.getOrDefault("AWS_ENDPOINT_URL_EC2", environment.get("AWS_ENDPOINT_URL")))
+                .filter(url -> !url.isBlank());
+    }
+
+    private Ec2Client createClient(ClientKey key) {
         Ec2ClientBuilder builder = Ec2Client.builder()
                 .httpClient(http)
                 .credentialsProvider(credentials)
                 .region(Region.of(key.region()))
-                .overrideConfiguration(
-                        settings -> settings.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                .maxAttempts(MAX_ATTEMPTS)
-                                .build()));
-        key.endpoint().map(URI::create).ifPresent(builder::endpointOverride);
-        return new Ec2Region(builder.build(), key.region(), stateChangePolicy, consistencyPolicy);
+                .overrideConfiguration(settings -> settings.retryStrategy(DefaultRetryStrategy.standardStrategyBuilder()
+                        .useClientDefaults(false)
+                        .retryOnException(Ec2Clients::isTransient)
+                        .maxAttempts(MAX_ATTEMPTS)
+                        .build()));
+        key.endpoint().or(this::configuredEndpoint).map(URI::create).ifPresent(builder::endpointOverride);
+        return builder.build();
+    }
+
+    /** Leaves throttling to {@link Ec2Region}, which tells the user about the wait. */
+    private static boolean isTransient(Throwable error) {
+        if (error instanceof SdkServiceException response) {
+            return !response.isThrottlingException()
+                    && (response.statusCode() >= 500 || response.isClockSkewException());
+        }
+        return error instanceof IOException || (error.getCause() != null && isTransient(error.getCause()));
     }
 }

@@ -60,13 +60,18 @@ final class Ec2Errors {
     }
 
     private static String describe(String action, String region, String code, String apiMessage) {
+        if (code.equals("InvalidParameterCombination") && apiMessage.contains("Free Tier")) {
+            return "The AWS account is on the Free plan, which does not allow this instance type. Set instance_type to an"
+                    + " eligible type, such as t3.small or c7i-flex.large, or upgrade the account to a paid plan";
+        }
         return switch (code) {
             case "UnauthorizedOperation", "AccessDenied", "AccessDeniedException" ->
                 "The AWS credentials do not allow ec2:" + action + " in " + region
                         + ". Add the action to their IAM policy" + EXTRA_PERMISSION_HINTS.getOrDefault(action, "")
                         + ". See docs/drivers/aws.md for the full policy";
             case "AuthFailure", "InvalidClientTokenId", "SignatureDoesNotMatch", "UnrecognizedClientException" ->
-                "AWS rejected the credentials (" + code + "). Run `aws sts get-caller-identity` to check them";
+                "AWS rejected the credentials (" + code + "). Run `aws sts get-caller-identity` to check them"
+                        + ", and make sure that " + region + " is enabled for the account";
             case "ExpiredToken", "ExpiredTokenException", "RequestExpired" ->
                 "The AWS credentials have expired, or this machine's clock is wrong."
                         + " Log in again (`aws sso login`), then run the command again";

@@ -1,8 +1,10 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.aws.credentials.AwsCredentials;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
@@ -30,7 +33,7 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
  */
 final class Ec2Hosts {
 
-    private record LockKey(Ownership owner, Ec2Region region) {}
+    private record LockKey(Ownership owner, Ec2Client region) {}
 
     private final Ec2Clients clients;
     // Creating a host takes the read lock. Removing the shared resources takes the write lock.
@@ -40,13 +43,15 @@ final class Ec2Hosts {
         this.clients = clients;
     }
 
-    /** Creates an {@code Ec2Hosts} that uses the default AWS credential chain and opens one connection per request. */
-    static Ec2Hosts withDefaults() {
+    /** Creates an {@code Ec2Hosts} that uses the credentials of an environment and opens one connection per request. */
+    static Ec2Hosts withEnvironment(Map<String, String> environment) {
         return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
-                AwsCredentials.resolve(Optional.empty(), System.getenv()),
+                AwsCredentials.resolve(Optional.empty(), environment),
                 Ec2Region.STATE_CHANGE,
-                Ec2Region.CONSISTENCY));
+                Ec2Region.CONSISTENCY,
+                Thread::sleep,
+                environment));
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -70,7 +75,7 @@ final class Ec2Hosts {
 
     List<Tagged> listTagged(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
-        for (String region : clients.listRegions()) {
+        for (String region : clients.listRegions(site::say)) {
             try {
                 hosts.addAll(listTaggedInRegion(site, region));
             } catch (RemoteException e) {
@@ -84,7 +89,7 @@ final class Ec2Hosts {
 
     private List<Tagged> listTaggedInRegion(Site site, String region) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
-        for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty()))
+        for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty(), site::say))
                 .findByTopology(site.owner().topology())) {
             Site regionSite = new Site(
                     site.owner(), site.folder(), site.ownFolder(), observedSettings(region, instance), site.lines());
@@ -124,13 +129,20 @@ final class Ec2Hosts {
         }
     }
 
-    void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    void stop(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
         Ec2Region region = regionOf(site);
-        Optional<String> id = new Ec2Instances(region).find(tag).map(Instance::instanceId);
-        if (id.isPresent()) {
-            region.call("StopInstances", ec2 -> ec2.stopInstances(request -> request.instanceIds(id.get())));
-            new InstanceWaiter(region, tag).awaitStopped(id.get());
+        Optional<Instance> instance = new Ec2Instances(region).find(tag);
+        if (instance.isPresent()) {
+            new InstanceControl(region, tag.name()).stop(instance.get(), desired);
         }
+    }
+
+    InstanceControl external(Site site, String id) throws DriverUnavailableException {
+        return new InstanceControl(regionOf(site), id);
+    }
+
+    CloudAccount checkAccount(Site site) throws RemoteException, InterruptedException {
+        return new Ec2AccountCheck(clients, site).run();
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -212,11 +224,11 @@ final class Ec2Hosts {
 
     private Ec2Region regionOf(Site site) throws DriverUnavailableException {
         AwsSettings settings = new AwsSettings(site.settings());
-        return clients.forRegion(settings.region(), settings.text("endpoint"));
+        return clients.forRegion(settings.region(), settings.text("endpoint"), site::say);
     }
 
     private ReentrantReadWriteLock lockFor(Ec2Region region, HostTag tag) {
         return sharedResourceLocks.computeIfAbsent(
-                new LockKey(tag.owner(), region), key -> new ReentrantReadWriteLock());
+                new LockKey(tag.owner(), region.client()), key -> new ReentrantReadWriteLock());
     }
 }

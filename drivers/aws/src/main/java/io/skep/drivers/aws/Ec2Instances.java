@@ -41,6 +41,23 @@ record Ec2Instances(Ec2Region region) {
                 .toList();
     }
 
+    /** Returns the instance with an ID. EC2 reports one that it does not list with an error, or with an empty reply. */
+    Optional<Instance> findById(String id) throws RemoteException, InterruptedException {
+        try {
+            return region
+                    .call("DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
+                    .reservations()
+                    .stream()
+                    .flatMap(reservation -> reservation.instances().stream())
+                    .findFirst();
+        } catch (Ec2ApiException e) {
+            if (e.isNotFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /** Throws {@link ForeignHost} if another instance has the host's name. */
     void rejectForeign(HostTag tag) throws RemoteException, InterruptedException {
         Optional<Instance> foreign = list(Ec2Tags.filter(Ec2Tags.NAME, HostLabels.machineName(tag))).stream()

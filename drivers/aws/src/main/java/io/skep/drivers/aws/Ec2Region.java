@@ -4,6 +4,9 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
@@ -11,14 +14,23 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
- * Sends requests to EC2 in one region and translates their errors. The SDK retries throttled and lost requests, so a
+ * Sends requests to EC2 in one region and translates their errors. Throttled and lost requests are retried, so a
  * failure here means that those retries are exhausted. Thread-safe.
  *
  * @param name the region's name, such as {@code eu-central-1}
  * @param stateChangePolicy how to wait for an instance to start, stop or terminate
  * @param consistencyPolicy how to wait for a change to become visible in EC2's eventually consistent API
  */
-record Ec2Region(Ec2Client client, String name, RetryPolicy stateChangePolicy, RetryPolicy consistencyPolicy) {
+record Ec2Region(
+        Ec2Client client,
+        String name,
+        RetryPolicy stateChangePolicy,
+        RetryPolicy consistencyPolicy,
+        RetryPolicy.Sleeper sleeper,
+        Consumer<String> progress) {
+
+    private static final RetryPolicy THROTTLED =
+            RetryPolicy.ofAttempts(8, Duration.ofSeconds(1)).exponential();
 
     /** Waits up to ten minutes for an instance to change state. */
     static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(200, Duration.ofSeconds(3));
@@ -33,6 +45,26 @@ record Ec2Region(Ec2Client client, String name, RetryPolicy stateChangePolicy, R
      * @throws Ec2ApiException if AWS returns an error
      */
     <T> T call(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
+        Backoff backoff = THROTTLED.start(InstantSource.system(), this::awaitRateLimit);
+        while (true) {
+            try {
+                return send(action, request);
+            } catch (Ec2ApiException e) {
+                if (!e.isThrottled() || !backoff.awaitNext()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** EC2 names no wait. The jitter keeps hosts that are created together from retrying together. */
+    private void awaitRateLimit(Duration delay) throws InterruptedException {
+        Duration wait = delay.plusMillis(ThreadLocalRandom.current().nextLong(delay.toMillis()));
+        progress.accept("Waiting " + Math.ceilDiv(wait.toMillis(), 1000) + "s for the rate limit of EC2 in " + name);
+        sleeper.sleep(wait);
+    }
+
+    private <T> T send(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
         try {
             return request.apply(client);
         } catch (AwsServiceException e) {

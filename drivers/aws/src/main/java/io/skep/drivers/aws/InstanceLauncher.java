@@ -31,28 +31,31 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
 record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, String authorizedKey) {
 
     private static final int MAX_USER_DATA_BYTES = 16 << 10;
-    private static final int MAX_TOKEN_ATTEMPTS = 5;
+    private static final int MAX_TERMINATED_REPLIES = 5;
 
     /** Launches the instance and returns its ID. The instance may not be running yet. */
     String launch(Ec2Placement placement, List<String> groups) throws RemoteException, InterruptedException {
         RunInstancesRequest request = buildRequest(new AmiSelector(region).select(settings), placement, groups);
-        TreeSet<String> terminatedIds = new TreeSet<>();
+        TreeSet<String> spent = new TreeSet<>();
         for (Instance instance : new Ec2Instances(region).findAll(tag)) {
             if (Ec2Instances.isLive(instance)) {
                 // An earlier run launched this instance, and it has only now become visible.
                 return instance.instanceId();
             }
-            terminatedIds.add(instance.instanceId());
+            spent.add(instance.instanceId());
         }
-        for (int attempt = 1; attempt <= MAX_TOKEN_ATTEMPTS; attempt++) {
-            String token = ClientToken.of(tag, terminatedIds);
+        // EC2 remembers a token for a day or more, but lists its instance for an hour. Any number may thus be spent.
+        int terminatedReplies = 0;
+        while (terminatedReplies < MAX_TERMINATED_REPLIES) {
+            String token = ClientToken.of(tag, groups, spent);
             Optional<Instance> launched =
                     runInstance(request.toBuilder().clientToken(token).build(), placement);
             if (launched.filter(Ec2Instances::isLive).isPresent()) {
                 return launched.get().instanceId();
             }
             // The token still refers to a terminated instance.
-            terminatedIds.add(launched.map(Instance::instanceId).orElse(token));
+            spent.add(token);
+            terminatedReplies += launched.isPresent() ? 1 : 0;
         }
         throw new RemoteException(
                 "AWS returned a terminated instance for every request to launch host " + tag.name()
@@ -84,6 +87,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
     }
 
     private Optional<Instance> awaitVisible() throws RemoteException, InterruptedException {
+        region.progress().accept("Looking for an instance that an earlier run launched");
         return region.consistencyPolicy().poll(() -> new Ec2Instances(region).find(tag));
     }
 

@@ -8,7 +8,11 @@ import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** Polls an instance until it is running, stopped or terminated. */
-record InstanceWaiter(Ec2Region region, HostTag tag) {
+record InstanceWaiter(Ec2Region region, String hostName) {
+
+    InstanceWaiter(Ec2Region region, HostTag tag) {
+        this(region, tag.name());
+    }
 
     Instance awaitRunning(String id) throws RemoteException, InterruptedException {
         Instance host = await(
@@ -18,7 +22,7 @@ record InstanceWaiter(Ec2Region region, HostTag tag) {
                     ? "AWS gave no reason"
                     : host.stateReason().message();
             throw new RemoteException(
-                    "Instance " + id + " of host " + tag.name() + " terminated immediately after it started: " + reason,
+                    "Instance " + id + " of host " + hostName + " terminated immediately after it started: " + reason,
                     false);
         }
         return host;
@@ -28,13 +32,15 @@ record InstanceWaiter(Ec2Region region, HostTag tag) {
         await(id, instance -> instance.state().name() == InstanceStateName.STOPPED || !Ec2Instances.isLive(instance));
     }
 
+    /** Waits until the instance is terminated, or EC2 no longer lists it. */
     void awaitTerminated(String id) throws RemoteException, InterruptedException {
-        try {
-            await(id, instance -> instance.state().name() == InstanceStateName.TERMINATED);
-        } catch (Ec2ApiException e) {
-            if (!e.isNotFound()) {
-                throw e;
-            }
+        if (!region.stateChangePolicy()
+                .await(() -> new Ec2Instances(region)
+                        .findById(id)
+                        .filter(instance -> instance.state().name() != InstanceStateName.TERMINATED)
+                        .isEmpty())) {
+            throw RemoteException.stillOpen("Instance " + id + " of host " + hostName
+                    + " is still shutting-down. Run the command again to continue waiting");
         }
     }
 
@@ -46,18 +52,17 @@ record InstanceWaiter(Ec2Region region, HostTag tag) {
                 return instance;
             }
             if (!backoff.awaitNext()) {
-                throw RemoteException.stillOpen("Instance " + id + " of host " + tag.name() + " is still "
+                throw RemoteException.stillOpen("Instance " + id + " of host " + hostName + " is still "
                         + instance.state().nameAsString() + ". Run the command again to continue waiting");
             }
         }
     }
 
     private Instance describe(String id) throws RemoteException, InterruptedException {
-        return region.callRetryingNotFound(
-                        "DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
-                .reservations()
-                .getFirst()
-                .instances()
-                .getFirst();
+        return region.consistencyPolicy()
+                .poll(() -> new Ec2Instances(region).findById(id))
+                .orElseThrow(() -> new RemoteException(
+                        "EC2 does not list instance " + id + " of host " + hostName + " yet. Run the command again",
+                        true));
     }
 }

@@ -2,11 +2,13 @@ package io.skep.drivers.aws;
 
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.text.value.Value;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
@@ -32,6 +34,11 @@ class AwsDriverTest extends PoweredContract {
     @Override
     protected Map<String, Value> settings() {
         return Ec2TestAccount.SETTINGS;
+    }
+
+    @Override
+    protected Optional<CloudFaults> faults() {
+        return Optional.of(ec2.cloudFaults());
     }
 
     @Override

@@ -9,7 +9,9 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.aws.credentials.AwsCredentials;
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.drivers.contract.SimulatedTime;
 import io.skep.drivers.contract.Sites;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.RemoteException;
@@ -17,6 +19,8 @@ import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -26,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import software.amazon.awssdk.core.exception.SdkClientException;
 
 /** Tests the driver against delays, lost responses, eventual consistency and errors from AWS. */
 @Tag("lab")
@@ -82,8 +85,20 @@ class AwsFaultsTest {
     }
 
     @Test
-    void uses_a_new_token_if_the_old_one_belongs_to_an_unlisted_terminated_instance() throws Exception {
-        ec2.failNext("RunInstances", "IdempotentInstanceTerminated");
+    void a_type_outside_the_free_plan_is_refused_with_eligible_ones() throws Exception {
+        ec2.failNext("RunInstances", "InvalidParameterCombination");
+
+        assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
+                .hasMessageContainingAll("Free plan", "instance_type", "t3.small");
+        account.driver().destroy(site(), tag("alpha"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"IdempotentInstanceTerminated", "IdempotentParameterMismatch"})
+    void uses_a_new_token_if_the_old_one_belongs_to_an_unlisted_terminated_instance(String code) throws Exception {
+        for (int spent = 0; spent < 7; spent++) {
+            ec2.failNext("RunInstances", code);
+        }
 
         assertThat(account.driver().create(site(), tag("alpha")).ready()).isTrue();
 
@@ -216,11 +231,12 @@ class AwsFaultsTest {
     void missing_credentials_make_the_driver_unavailable_with_a_hint() {
         Ec2Clients withoutCredentials = new Ec2Clients(
                 ec2,
-                () -> {
-                    throw SdkClientException.create("none in the chain");
-                },
+                AwsCredentials.resolve(
+                        Optional.empty(), Map.of("HOME", directory.toString(), "AWS_EC2_METADATA_DISABLED", "true")),
                 Ec2Region.STATE_CHANGE,
-                Ec2Region.CONSISTENCY);
+                Ec2Region.CONSISTENCY,
+                new SimulatedTime(),
+                Map.of());
         Driver driver = new AwsDriver(() -> new Ec2Hosts(withoutCredentials));
 
         assertThatThrownBy(() -> driver.find(site(), tag("alpha")))

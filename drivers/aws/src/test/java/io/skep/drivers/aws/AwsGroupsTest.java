@@ -80,7 +80,12 @@ class AwsGroupsTest {
     void updates_rules_to_match_settings_and_keeps_manually_added_rules() throws Exception {
         create(Map.of());
         String hostGroupId = new Ec2SecurityGroups(new Ec2Region(
-                        account.client(), Ec2TestAccount.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
+                        account.client(),
+                        Ec2TestAccount.REGION,
+                        Ec2Region.STATE_CHANGE,
+                        Ec2Region.CONSISTENCY,
+                        account.transport().cloudFaults().time,
+                        _ -> {}))
                 .findHostGroup(tag())
                 .orElseThrow()
                 .groupId();

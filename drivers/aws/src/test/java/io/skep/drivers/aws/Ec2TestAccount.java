@@ -7,6 +7,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +43,7 @@ record Ec2TestAccount(StrictEc2 transport, Ec2Client client) {
     static Ec2TestAccount create() {
         try {
             MotoServer moto = MotoServer.shared();
-            Ec2Client client = Ec2Client.builder()
-                    .httpClient(UrlConnectionHttpClient.create())
-                    .endpointOverride(moto.address())
-                    .region(Region.of(REGION))
-                    .credentialsProvider(CREDENTIALS)
-                    .build();
-            return new Ec2TestAccount(new StrictEc2(moto.address()), client);
+            return new Ec2TestAccount(new StrictEc2(moto.address()), client(moto.address(), REGION));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -56,12 +51,22 @@ record Ec2TestAccount(StrictEc2 transport, Ec2Client client) {
         }
     }
 
+    static Ec2Client client(URI endpoint, String region) {
+        return Ec2Client.builder()
+                .httpClient(UrlConnectionHttpClient.create())
+                .endpointOverride(endpoint)
+                .region(Region.of(region))
+                .credentialsProvider(CREDENTIALS)
+                .build();
+    }
+
     Driver driver() {
         return driver(transport);
     }
 
     Driver driver(StrictEc2 ec2) {
-        return new AwsDriver(() -> new Ec2Hosts(new Ec2Clients(ec2, CREDENTIALS, STATE_CHANGE, CONSISTENCY)));
+        return new AwsDriver(() -> new Ec2Hosts(
+                new Ec2Clients(ec2, CREDENTIALS, STATE_CHANGE, CONSISTENCY, ec2.cloudFaults().time, Map.of())));
     }
 
     static Map<String, Value> settings(Map<String, ? extends Value> overrides) {

@@ -44,7 +44,7 @@ final class MotoServer {
         builder.environment()
                 .put(
                         "MOTO_AMIS_PATH",
-                        Path.of("src/test/resources/images.json")
+                        Path.of(System.getProperty("skep.home"), "drivers/aws/src/test/resources/images.json")
                                 .toAbsolutePath()
                                 .toString());
         MotoServer server = new MotoServer(builder.start(), port);

@@ -87,6 +87,18 @@ class SettingsTest {
     }
 
     @Test
+    void rejects_tags_beyond_the_limits_of_ec2() {
+        Map<String, String> tags = new TreeMap<>(Map.of("k".repeat(128), "v".repeat(256)));
+        while (tags.size() < 44) {
+            tags.put("tag" + tags.size(), "");
+        }
+        assertThat(problems(Map.of("tags", Values.textEntries(tags)))).isEmpty();
+
+        tags.putAll(Map.of("k".repeat(129), "", "long", "v".repeat(257)));
+        assertThat(problems(Map.of("tags", Values.textEntries(tags)))).hasSize(3);
+    }
+
+    @Test
     void assigns_numbered_hosts_to_zones_round_robin() {
         List<String> zones = List.of("a", "b", "c");
         assertThat(List.of("manager-1", "manager-2", "manager-3", "manager-4"))

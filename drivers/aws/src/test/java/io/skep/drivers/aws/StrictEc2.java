@@ -46,7 +46,8 @@ final class StrictEc2 implements SdkHttpClient {
      * @param tokens the request and response for each client token
      * @param referencedGroups for each security group, the other groups that its rules refer to
      */
-    private record ServerState(Map<String, TokenUse> tokens, Map<String, Set<String>> referencedGroups) {}
+    private record ServerState(
+            Map<String, TokenUse> tokens, Map<String, Set<String>> referencedGroups, Ec2Faults cloudFaults) {}
 
     private static final String HIDDEN = "hidden";
     private static final String LATE = "late";
@@ -79,7 +80,11 @@ final class StrictEc2 implements SdkHttpClient {
     }
 
     StrictEc2(URI server) {
-        this(server, new ServerState(new ConcurrentHashMap<>(), new ConcurrentHashMap<>()), NEVER, NEVER);
+        this(
+                server,
+                new ServerState(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new Ec2Faults()),
+                NEVER,
+                NEVER);
     }
 
     /** Returns a client for the same EC2 that simulates a kill after the given number of mutations. */
@@ -113,6 +118,10 @@ final class StrictEc2 implements SdkHttpClient {
     /** Makes the next response to an action an empty page with a continuation token, as filters can cause. */
     void returnEmptyPage(String action) {
         faults.add(new Fault(action, PAGED));
+    }
+
+    Ec2Faults cloudFaults() {
+        return state.cloudFaults();
     }
 
     void failNext(String action, String code) {
@@ -156,9 +165,7 @@ final class StrictEc2 implements SdkHttpClient {
             faults.remove(fault);
             return switch (fault.code()) {
                 case HIDDEN -> new Response(200, "<" + action + "Response/>");
-                case PAGED ->
-                    new Response(
-                            200, "<%1$sResponse><nextToken>%2$s</nextToken></%1$sResponse>".formatted(action, PAGED));
+                case PAGED -> emptyPage(action);
                 case LATE -> {
                     delayed.add(request);
                     throw new SocketTimeoutException("Read timed out");
@@ -166,8 +173,16 @@ final class StrictEc2 implements SdkHttpClient {
                 default -> error(fault.code());
             };
         }
-        Response response = sendHonoringToken(request, params);
-        if (!action.startsWith("Describe")) {
+        Optional<String> refusal = cloudFaults().refusal(action);
+        if (refusal.isPresent()) {
+            return error(refusal.get());
+        }
+        if (cloudFaults().startsWithEmptyPage(params)) {
+            return emptyPage(action);
+        }
+        Response sent = sendHonoringToken(request, params);
+        Response response = new Response(sent.status(), cloudFaults().deliver(action, sent.body()));
+        if (!action.startsWith("Describe") && !action.startsWith("Get")) {
             int number = mutationCount.incrementAndGet();
             mutations.add(params);
             if (number == killAfter) {
@@ -240,9 +255,16 @@ final class StrictEc2 implements SdkHttpClient {
         }
     }
 
+    private static Response emptyPage(String action) {
+        return new Response(200, "<%1$sResponse><nextToken>%2$s</nextToken></%1$sResponse>".formatted(action, PAGED));
+    }
+
     private static Response error(String code) {
+        String message = code.equals("InvalidParameterCombination")
+                ? "The specified instance type is not eligible for Free Tier."
+                : "As the test wants it.";
         String text = "<Response><Errors><Error><Code>" + code
-                + "</Code><Message>As the test wants it.</Message></Error></Errors>"
+                + "</Code><Message>" + message + "</Message></Error></Errors>"
                 + "<RequestID>r-1</RequestID></Response>";
         return new Response(code.equals("RequestLimitExceeded") ? 503 : 400, text);
     }
@@ -258,7 +280,7 @@ final class StrictEc2 implements SdkHttpClient {
                 .build();
     }
 
-    private static Map<String, String> parameters(HttpExecuteRequest request) throws IOException {
+    static Map<String, String> parameters(HttpExecuteRequest request) throws IOException {
         TreeMap<String, String> parameters = new TreeMap<>();
         for (String pair : formBody(request).split("&", -1)) {
             int equals = pair.indexOf('=');

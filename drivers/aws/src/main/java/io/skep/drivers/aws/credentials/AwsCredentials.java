@@ -70,6 +70,11 @@ public final class AwsCredentials {
                         .flatMap(found -> found.property("region")));
     }
 
+    /** Returns whether a provider failed because no source is configured, and not because a configured one is broken. */
+    public static boolean isUnconfigured(SdkClientException failure) {
+        return String.valueOf(failure.getMessage()).startsWith(NOT_FOUND);
+    }
+
     private CredentialOrigin choose() {
         if (System.getProperty("aws.accessKeyId") != null) {
             return new CredentialOrigin(

@@ -1,0 +1,185 @@
+package io.skep.drivers.aws;
+
+import io.skep.drivers.CloudAccount;
+import io.skep.drivers.Site;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.NameSuggester;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Image;
+import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
+import software.amazon.awssdk.services.ec2.model.Subnet;
+
+/** Checks with read-only requests that an account can launch a host. Skips what depends on an absent setting. */
+final class Ec2AccountCheck {
+
+    private interface Check {
+        void run() throws RemoteException, InterruptedException;
+    }
+
+    private final Ec2Clients clients;
+    private final Site site;
+    private final AwsSettings settings;
+    private final List<String> warnings = new ArrayList<>();
+    private Optional<String> defaultVpcOwner = Optional.empty();
+
+    Ec2AccountCheck(Ec2Clients clients, Site site) {
+        this.clients = clients;
+        this.site = site;
+        this.settings = new AwsSettings(site.settings());
+    }
+
+    CloudAccount run() throws RemoteException, InterruptedException {
+        AwsCredentials credentials = clients.requireCredentials();
+        if (settings.text("region").isEmpty()) {
+            warnings.add("The AWS account was not checked, because region is not known yet.");
+        } else {
+            Ec2Region region = clients.forRegion(settings.region(), settings.text("endpoint"), site::say);
+            ifAllowed("region", this::checkRegion);
+            ifAllowed("zones and subnet", () -> checkSubnets(region));
+            ifAllowed("instance_type and image", () -> checkTypeAndImage(region));
+        }
+        return new CloudAccount(describeAccount(credentials), warnings);
+    }
+
+    /** Role and SSO credentials carry their account. A default VPC cannot be shared, so its owner is the caller. */
+    private String describeAccount(AwsCredentials credentials) {
+        String key = credentials.accessKeyId();
+        return defaultVpcOwner
+                .or(credentials::accountId)
+                .map(id -> "AWS account " + id)
+                .orElse("the AWS account of the access key ending in " + key.substring(Math.max(0, key.length() - 4)));
+    }
+
+    private void ifAllowed(String subject, Check check) throws RemoteException, InterruptedException {
+        try {
+            check.run();
+        } catch (Ec2ApiException e) {
+            if (!e.isForbidden()) {
+                throw e;
+            }
+            warnings.add("Cannot check " + subject + ". " + e.getMessage() + ".");
+        }
+    }
+
+    /** A region that the SDK does not know is either new or misspelled, and a misspelled one has no endpoint to ask. */
+    private void checkRegion() throws RemoteException, InterruptedException {
+        if (settings.text("endpoint").isPresent() || Region.regions().contains(Region.of(settings.region()))) {
+            return;
+        }
+        List<String> regions = clients.listRegions(site::say);
+        if (!regions.contains(settings.region())) {
+            throw new UserError("region: the AWS account has no region \"" + settings.region() + "\"."
+                    + choices(settings.region(), regions));
+        }
+    }
+
+    private void checkSubnets(Ec2Region region) throws RemoteException, InterruptedException {
+        List<Subnet> subnets = region.call(
+                "DescribeSubnets",
+                ec2 -> ec2.describeSubnetsPaginator().subnets().stream().toList());
+        defaultVpcOwner = subnets.stream()
+                .filter(subnet -> Boolean.TRUE.equals(subnet.defaultForAz()))
+                .findFirst()
+                .map(Subnet::ownerId);
+        if (subnets.stream().noneMatch(subnet -> Boolean.TRUE.equals(subnet.defaultForAz()))
+                && settings.text("vpc").isEmpty()
+                && settings.text("subnet").isEmpty()) {
+            // Only a warning, because vpc or subnet may be set but not known yet.
+            warnings.add("Region " + settings.region()
+                    + " has no default subnet. Set vpc or subnet, or run `aws ec2 create-default-vpc`.");
+        }
+        require("subnet", settings.text("subnet").stream().toList(), subnets, Subnet::subnetId);
+        require("vpc", settings.text("vpc").stream().toList(), subnets, Subnet::vpcId);
+        List<Subnet> inVpc = subnets.stream()
+                .filter(subnet ->
+                        settings.text("vpc").map(subnet.vpcId()::equals).orElse(true))
+                .toList();
+        require("zones", settings.zones(), inVpc, Subnet::availabilityZone);
+    }
+
+    private void require(String setting, List<String> values, List<Subnet> subnets, Function<Subnet, String> property) {
+        List<String> valid = subnets.stream().map(property).toList();
+        for (String value : values) {
+            if (!valid.contains(value)) {
+                throw new UserError(setting + ": no subnet in " + settings.region() + " matches \"" + value + "\"."
+                        + choices(value, valid));
+            }
+        }
+    }
+
+    private void checkTypeAndImage(Ec2Region region) throws RemoteException, InterruptedException {
+        Optional<String> name = settings.text("instance_type");
+        if (name.isEmpty()) {
+            return;
+        }
+        InstanceTypeInfo type = findType(region, name.get());
+        boolean ownerMayBeUnknown = settings.text("image")
+                        .filter(image -> !image.startsWith("ami-"))
+                        .isPresent()
+                && settings.text("image_owner").isEmpty();
+        Image image;
+        try {
+            image = new AmiSelector(region).select(settings);
+        } catch (UserError e) {
+            if (!ownerMayBeUnknown) {
+                throw e;
+            }
+            warnings.add(String.valueOf(e.getMessage()));
+            return;
+        } catch (Ec2ApiException e) {
+            if (!e.code().startsWith("InvalidAMIID.")) {
+                throw e;
+            }
+            throw new UserError(
+                    "image: " + settings.text("image").orElse("") + " is not available in " + region.name()
+                            + ". AMI IDs are specific to a region.",
+                    e);
+        }
+        if (!type.processorInfo().supportedArchitecturesAsStrings().contains(image.architectureAsString())) {
+            throw new UserError("image: " + image.imageId() + " is built for " + image.architectureAsString()
+                    + ", which " + name.get() + " does not run. Change image or instance_type.");
+        }
+    }
+
+    private static InstanceTypeInfo findType(Ec2Region region, String name)
+            throws RemoteException, InterruptedException {
+        Filter family = Filter.builder()
+                .name("instance-type")
+                .values(name.split("[.]", -1)[0] + ".*")
+                .build();
+        List<InstanceTypeInfo> types = region.call(
+                "DescribeInstanceTypes",
+                ec2 -> ec2.describeInstanceTypesPaginator(request -> request.filters(family)).instanceTypes().stream()
+                        .toList());
+        return types.stream()
+                .filter(type -> type.instanceTypeAsString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new UserError("instance_type: " + region.name() + " does not offer \"" + name + "\"."
+                        + choices(
+                                name,
+                                types.stream()
+                                        .map(InstanceTypeInfo::instanceTypeAsString)
+                                        .toList())
+                        + " Run `aws ec2 describe-instance-type-offerings` to list all types."));
+    }
+
+    private static String choices(String wrong, List<String> values) {
+        Optional<String> hint = NameSuggester.hint(wrong, values);
+        if (hint.isPresent()) {
+            return " " + hint.get();
+        }
+        return values.isEmpty()
+                ? ""
+                : " Valid values include "
+                        + String.join(
+                                ", ",
+                                values.stream().distinct().sorted().limit(20).toList()) + ".";
+    }
+}
