@@ -17,6 +17,12 @@ variable "ssh_from" {
   default     = ["203.0.113.7/32"]
 }
 
+variable "private_workers" {
+  description = "Whether the workers have no external address, which requires Cloud NAT"
+  type        = bool
+  default     = false
+}
+
 host "manager" {
   count = 3
   name  = "manager-${count.index + 1}"
@@ -40,10 +46,9 @@ host "worker" {
     project      = var.project
     zone         = "europe-west1-b"
     machine_type = "e2-medium"
-    private_only = true
+    private_only = var.private_workers
     via          = host.manager[0]
     data_disk    = "50g"
-    spot         = true
   }
   engine {}
   swarm { role = "worker" }

@@ -19,6 +19,9 @@ interface ComputeApi {
 
     String project();
 
+    /** Returns the read-only calls for the resources that an instance refers to. */
+    ComputeCatalog catalog();
+
     /**
      * Returns the instances in all zones that match the filter. Fails instead of returning a partial result if a zone
      * is unreachable.
@@ -36,8 +39,8 @@ interface ComputeApi {
      */
     Map<String, String> getGuestAttributes(Instance instance) throws RemoteException;
 
-    /** Creates an instance. Returns false if its name is already in use. */
-    boolean insertInstance(String zone, Instance instance) throws RemoteException;
+    /** Creates an instance. An existing instance with the same name is left unchanged. */
+    void insertInstance(String zone, Instance instance) throws RemoteException;
 
     /** Stops a running instance. */
     void stop(Instance instance) throws RemoteException;
@@ -53,6 +56,9 @@ interface ComputeApi {
 
     /** Deletes an instance and its disks. Succeeds if the instance no longer exists. */
     void deleteInstance(Instance instance) throws RemoteException;
+
+    /** Deletes a disk that is not attached. Succeeds if the disk no longer exists. */
+    void deleteDisk(String zone, String name) throws RemoteException;
 
     /** Creates a firewall rule. An existing rule with the same name is left unchanged. */
     void insertFirewall(Firewall rule) throws RemoteException;

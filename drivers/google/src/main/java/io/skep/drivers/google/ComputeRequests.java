@@ -6,9 +6,15 @@ import com.google.cloud.compute.v1.Operation;
 import com.google.cloud.compute.v1.ZoneOperationsClient;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,34 +24,67 @@ import java.util.function.Supplier;
  */
 final class ComputeRequests {
 
-    private static final int MAX_ATTEMPTS = 7;
+    private static final RetryPolicy RETRIES =
+            RetryPolicy.ofAttempts(7, Duration.ofMillis(500)).exponential();
+    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final String project;
     private final ZoneOperationsClient zoneOperations;
     private final GlobalOperationsClient globalOperations;
     private final Pace clock;
+    private final ComputeRateLimit rateLimit;
+    private final Consumer<String> progress;
 
     ComputeRequests(
-            String project, ZoneOperationsClient zoneOperations, GlobalOperationsClient globalOperations, Pace clock) {
+            String project,
+            ZoneOperationsClient zoneOperations,
+            GlobalOperationsClient globalOperations,
+            Pace clock,
+            ComputeRateLimit rateLimit,
+            Consumer<String> progress) {
         this.project = project;
         this.zoneOperations = zoneOperations;
         this.globalOperations = globalOperations;
         this.clock = clock;
+        this.rateLimit = rateLimit;
+        this.progress = progress;
     }
 
-    /** Sends a request, retrying with exponential backoff while Google is overloaded or unreachable. */
+    /** Returns a copy that shares the rate limit and reports its waits to {@code listener}. */
+    ComputeRequests reportingTo(Consumer<String> listener) {
+        return new ComputeRequests(project, zoneOperations, globalOperations, clock, rateLimit, listener);
+    }
+
+    /** Sends a request, retrying while Google is overloaded or unreachable, or rejects it for its rate. */
     <T> T callWithRetries(String description, Supplier<T> request) throws RemoteException {
-        for (int attempt = 1; true; attempt++) {
-            try {
-                return request.get();
-            } catch (ApiException e) {
-                if (attempt == MAX_ATTEMPTS || !GoogleErrors.isTransient(e)) {
-                    throw GoogleErrors.translate(description, project, e);
+        Backoff backoff = RETRIES.start(clock::now, clock::pause);
+        try {
+            while (true) {
+                rateLimit.acquire(progress);
+                try {
+                    return request.get();
+                } catch (ApiException e) {
+                    if (GoogleErrors.isRateLimit(e)) {
+                        rateLimit.recordRejection();
+                    }
+                    if (!GoogleErrors.isTransient(e) || !backoff.awaitNext()) {
+                        throw GoogleErrors.translate(description, project, e);
+                    }
                 }
-                pause(Duration.ofMillis(250L << attempt), description);
             }
+        } catch (InterruptedException e) {
+            throw interrupted(description, e);
         }
+    }
+
+    /** Reads every page of a list. */
+    <T> List<T> list(String description, Supplier<Iterable<T>> request) throws RemoteException {
+        return callWithRetries(description, () -> {
+            List<T> items = new ArrayList<>();
+            request.get().forEach(items::add);
+            return items;
+        });
     }
 
     /** Reads a single resource. Returns empty if it does not exist. */
@@ -62,9 +101,9 @@ final class ComputeRequests {
         });
     }
 
-    /** Runs an operation that creates a resource. Returns false if the name is already in use. */
-    boolean create(String description, Function<String, Operation> request) throws RemoteException {
-        return executeIgnoring(GoogleErrors.CONFLICT, "RESOURCE_ALREADY_EXISTS", description, request);
+    /** Runs an operation that creates a resource. Succeeds if the name is already in use. */
+    void create(String description, Function<String, Operation> request) throws RemoteException {
+        executeIgnoring(GoogleErrors.CONFLICT, "RESOURCE_ALREADY_EXISTS", description, request);
     }
 
     /** Runs an operation that deletes a resource. Succeeds if the resource no longer exists. */
@@ -77,11 +116,10 @@ final class ComputeRequests {
     }
 
     /**
-     * Sends the request under a single request ID and waits for its operation to finish. Returns false if Google
+     * Sends the request under a single request ID and waits for its operation to finish. Succeeds if Google
      * responds with the given HTTP status or error code, which means that there was nothing to do.
      */
-    private boolean executeIgnoring(
-            int status, String errorCode, String description, Function<String, Operation> request)
+    private void executeIgnoring(int status, String errorCode, String description, Function<String, Operation> request)
             throws RemoteException {
         String requestId = UUID.randomUUID().toString();
         Optional<Operation> started = callWithRetries(description, () -> {
@@ -95,10 +133,16 @@ final class ComputeRequests {
             }
         });
         if (started.isEmpty()) {
-            return false;
+            return;
         }
         Operation operation = started.get();
+        Instant deadline = clock.now().plus(OPERATION_TIMEOUT);
         while (operation.getStatus() != Operation.Status.DONE) {
+            if (clock.now().isAfter(deadline)) {
+                throw RemoteException.stillOpen(description + " has not finished after " + OPERATION_TIMEOUT.toMinutes()
+                        + " minutes. To follow it, run `gcloud compute operations list --project " + project
+                        + " --filter name=" + operation.getName() + "`.");
+            }
             Operation pending = operation;
             pause(POLL_INTERVAL, description);
             operation = callWithRetries(description, () -> poll(pending));
@@ -106,12 +150,11 @@ final class ComputeRequests {
         if (operation.hasError()
                 && operation.getError().getErrorsList().stream()
                         .anyMatch(error -> error.getCode().equals(errorCode))) {
-            return false;
+            return;
         }
         if (operation.hasError()) {
             throw GoogleErrors.translate(description, project, operation);
         }
-        return true;
     }
 
     private Operation poll(Operation operation) {
@@ -125,8 +168,12 @@ final class ComputeRequests {
         try {
             clock.pause(duration);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw RemoteException.stillOpen(description + " was interrupted before skep learned the result", e);
+            throw interrupted(description, e);
         }
+    }
+
+    private static RemoteException interrupted(String description, InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return RemoteException.stillOpen(description + " was interrupted before skep learned the result", cause);
     }
 }

@@ -56,7 +56,7 @@ record DefaultProject(Map<String, String> environment) {
         }
     }
 
-    private Path credentialsFile() {
+    Path credentialsFile() {
         String explicitPath = environment.getOrDefault("GOOGLE_APPLICATION_CREDENTIALS", "");
         String home = environment.getOrDefault("HOME", "");
         String configDirectory = environment.getOrDefault("CLOUDSDK_CONFIG", home + "/.config/gcloud");

@@ -8,7 +8,16 @@ import java.util.regex.Pattern;
  */
 record FirewallPorts(String protocol, String range) {
 
-    static final Pattern SYNTAX = Pattern.compile("(\\d{1,5}(?:-\\d{1,5})?)(?:/(tcp|udp|sctp))?");
+    private static final Pattern SYNTAX = Pattern.compile("(\\d{1,5}(?:-\\d{1,5})?)(?:/(tcp|udp|sctp))?");
+
+    static boolean isValid(String text) {
+        if (!SYNTAX.matcher(text).matches()) {
+            return false;
+        }
+        String[] bounds = parse(text).range().split("-", -1);
+        int last = Integer.parseInt(bounds[bounds.length - 1]);
+        return Integer.parseInt(bounds[0]) <= last && last <= 65_535;
+    }
 
     static FirewallPorts parse(String text) {
         Matcher matcher = SYNTAX.matcher(text);

@@ -4,16 +4,33 @@ import com.google.api.gax.core.CredentialsProvider;
 import com.google.api.gax.httpjson.InstantiatingHttpJsonChannelProvider;
 import com.google.api.gax.rpc.ClientSettings;
 import com.google.api.gax.rpc.UnaryCallSettings;
+import com.google.cloud.compute.v1.AddressesClient;
+import com.google.cloud.compute.v1.AddressesSettings;
+import com.google.cloud.compute.v1.DisksClient;
+import com.google.cloud.compute.v1.DisksSettings;
 import com.google.cloud.compute.v1.FirewallsClient;
 import com.google.cloud.compute.v1.FirewallsSettings;
 import com.google.cloud.compute.v1.GlobalOperationsClient;
 import com.google.cloud.compute.v1.GlobalOperationsSettings;
+import com.google.cloud.compute.v1.ImagesClient;
+import com.google.cloud.compute.v1.ImagesSettings;
 import com.google.cloud.compute.v1.InstancesClient;
 import com.google.cloud.compute.v1.InstancesSettings;
+import com.google.cloud.compute.v1.MachineTypesClient;
+import com.google.cloud.compute.v1.MachineTypesSettings;
+import com.google.cloud.compute.v1.NetworksClient;
+import com.google.cloud.compute.v1.NetworksSettings;
+import com.google.cloud.compute.v1.RoutersClient;
+import com.google.cloud.compute.v1.RoutersSettings;
+import com.google.cloud.compute.v1.RoutesClient;
+import com.google.cloud.compute.v1.RoutesSettings;
 import com.google.cloud.compute.v1.ZoneOperationsClient;
 import com.google.cloud.compute.v1.ZoneOperationsSettings;
+import com.google.cloud.compute.v1.ZonesClient;
+import com.google.cloud.compute.v1.ZonesSettings;
 import io.skep.plans.apply.Pace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -21,41 +38,116 @@ import java.util.concurrent.Executors;
 
 /**
  * The endpoint and credentials for Google's SDK clients. The clients send each request once; {@link ComputeRequests}
- * handles retries.
+ * handles retries. The clients share one executor, so they must not be closed.
  */
 record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoint, Pace clock) {
 
     // The client's default threads would keep the JVM from exiting.
     private static final ExecutorService EXECUTOR = Executors.newVirtualThreadPerTaskExecutor();
 
-    ComputeApi open(String project) throws IOException {
-        InstancesSettings.Builder instances =
-                configure(InstancesSettings.newBuilder(), InstancesSettings.defaultHttpJsonTransportProviderBuilder());
-        FirewallsSettings.Builder firewalls =
-                configure(FirewallsSettings.newBuilder(), FirewallsSettings.defaultHttpJsonTransportProviderBuilder());
-        ZoneOperationsSettings.Builder zoneOperations = configure(
-                ZoneOperationsSettings.newBuilder(), ZoneOperationsSettings.defaultHttpJsonTransportProviderBuilder());
-        GlobalOperationsSettings.Builder globalOperations = configure(
-                GlobalOperationsSettings.newBuilder(),
-                GlobalOperationsSettings.defaultHttpJsonTransportProviderBuilder());
+    SdkComputeApi open(String project) {
         ComputeRequests requests = new ComputeRequests(
-                project,
-                ZoneOperationsClient.create(zoneOperations
+                project, zoneOperations(), globalOperations(), clock, new ComputeRateLimit(clock), _ -> {});
+        return new SdkComputeApi(project, instances(), firewalls(), requests, this);
+    }
+
+    private InstancesClient instances() {
+        return create(() -> InstancesClient.create(
+                configure(InstancesSettings.newBuilder(), InstancesSettings.defaultHttpJsonTransportProviderBuilder())
                         .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()),
-                GlobalOperationsClient.create(globalOperations
+                        .build()));
+    }
+
+    private FirewallsClient firewalls() {
+        return create(() -> FirewallsClient.create(
+                configure(FirewallsSettings.newBuilder(), FirewallsSettings.defaultHttpJsonTransportProviderBuilder())
                         .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()),
-                clock);
-        return new SdkComputeApi(
-                project,
-                InstancesClient.create(instances
+                        .build()));
+    }
+
+    private ZoneOperationsClient zoneOperations() {
+        return create(() -> ZoneOperationsClient.create(configure(
+                        ZoneOperationsSettings.newBuilder(),
+                        ZoneOperationsSettings.defaultHttpJsonTransportProviderBuilder())
+                .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                .build()));
+    }
+
+    private GlobalOperationsClient globalOperations() {
+        return create(() -> GlobalOperationsClient.create(configure(
+                        GlobalOperationsSettings.newBuilder(),
+                        GlobalOperationsSettings.defaultHttpJsonTransportProviderBuilder())
+                .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                .build()));
+    }
+
+    DisksClient disks() {
+        return create(() -> DisksClient.create(
+                configure(DisksSettings.newBuilder(), DisksSettings.defaultHttpJsonTransportProviderBuilder())
                         .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()),
-                FirewallsClient.create(firewalls
+                        .build()));
+    }
+
+    AddressesClient addresses() {
+        return create(() -> AddressesClient.create(
+                configure(AddressesSettings.newBuilder(), AddressesSettings.defaultHttpJsonTransportProviderBuilder())
                         .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()),
-                requests);
+                        .build()));
+    }
+
+    ZonesClient zones() {
+        return create(() -> ZonesClient.create(
+                configure(ZonesSettings.newBuilder(), ZonesSettings.defaultHttpJsonTransportProviderBuilder())
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()));
+    }
+
+    MachineTypesClient machineTypes() {
+        return create(() -> MachineTypesClient.create(configure(
+                        MachineTypesSettings.newBuilder(),
+                        MachineTypesSettings.defaultHttpJsonTransportProviderBuilder())
+                .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                .build()));
+    }
+
+    ImagesClient images() {
+        return create(() -> ImagesClient.create(
+                configure(ImagesSettings.newBuilder(), ImagesSettings.defaultHttpJsonTransportProviderBuilder())
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()));
+    }
+
+    NetworksClient networks() {
+        return create(() -> NetworksClient.create(
+                configure(NetworksSettings.newBuilder(), NetworksSettings.defaultHttpJsonTransportProviderBuilder())
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()));
+    }
+
+    RoutersClient routers() {
+        return create(() -> RoutersClient.create(
+                configure(RoutersSettings.newBuilder(), RoutersSettings.defaultHttpJsonTransportProviderBuilder())
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()));
+    }
+
+    RoutesClient routes() {
+        return create(() -> RoutesClient.create(
+                configure(RoutesSettings.newBuilder(), RoutesSettings.defaultHttpJsonTransportProviderBuilder())
+                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
+                        .build()));
+    }
+
+    private interface ClientConstructor<T> {
+        T create() throws IOException;
+    }
+
+    private static <T> T create(ClientConstructor<T> constructor) {
+        try {
+            return constructor.create();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot initialize a Compute Engine client", e);
+        }
     }
 
     private <B extends ClientSettings.Builder<?, B>> B configure(

@@ -1,6 +1,8 @@
 package io.skep.drivers.google;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
+import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
@@ -14,26 +16,34 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Provisions hosts as Google Compute Engine instances. The Google SDK is not loaded until the first host lookup, so the
  * methods used to load a topology work without it.
+ *
+ * <p>As {@link ExternalHosts}, the {@code id} is the instance's name, which is {@code MachineName} in Docker Machine's
+ * {@code config.json}. The settings {@code project} and {@code zone} locate it ({@code Project} and {@code Zone}). The
+ * key pair is ignored, because the key is in the instance's metadata. Like Docker Machine, the driver stops an instance
+ * that is to be killed, also deletes the disk {@code NAME-disk}, and leaves the shared firewall rule {@code
+ * docker-machines}. A machine with {@code UseExisting} was not created by Docker Machine and must not be destroyed.
  */
-public final class GoogleDriver implements Driver, PowerControl {
+public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
 
-    private final Supplier<GoogleHosts> hostsFactory;
+    private final Map<String, String> environment;
+    private final Pace clock;
     private @Nullable GoogleHosts hosts;
 
     /** Creates a driver that uses the user's credentials. */
     public GoogleDriver() {
-        this(() -> new GoogleHosts(new SdkComputeApiFactory(Pace.real()), System.getenv(), Pace.real()));
+        this(System.getenv(), Pace.real());
     }
 
-    GoogleDriver(Supplier<GoogleHosts> hostsFactory) {
-        this.hostsFactory = hostsFactory;
+    GoogleDriver(Map<String, String> environment, Pace clock) {
+        this.environment = Map.copyOf(environment);
+        this.clock = clock;
     }
 
     @Override
@@ -107,11 +117,7 @@ public final class GoogleDriver implements Driver, PowerControl {
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        if (desired == Power.ON) {
-            hosts().start(site, tag);
-        } else {
-            hosts().stop(site, tag);
-        }
+        hosts().setPower(site, tag, desired);
     }
 
     @Override
@@ -119,10 +125,35 @@ public final class GoogleDriver implements Driver, PowerControl {
         hosts().destroy(site, tag);
     }
 
+    @Override
+    public Optional<CloudAccount> checkAccount(Site site) throws RemoteException {
+        return Optional.of(hosts().checkAccount(site));
+    }
+
+    @Override
+    public Driver withEnvironment(Map<String, String> variables) {
+        return new GoogleDriver(variables, clock);
+    }
+
+    @Override
+    public Optional<ExternalHost> findExternal(Site site, String id) throws RemoteException {
+        return hosts().externalInstance(site, id).describe();
+    }
+
+    @Override
+    public void setExternalPower(Site site, String id, Power desired) throws RemoteException, InterruptedException {
+        hosts().externalInstance(site, id).setPower(desired);
+    }
+
+    @Override
+    public void destroyExternal(Site site, String id, Optional<String> keyPair) throws RemoteException {
+        hosts().externalInstance(site, id).deleteWithMachineDisk();
+    }
+
     private synchronized GoogleHosts hosts() {
         GoogleHosts current = hosts;
         if (current == null) {
-            current = hostsFactory.get();
+            current = new GoogleHosts(environment, clock);
             hosts = current;
         }
         return current;

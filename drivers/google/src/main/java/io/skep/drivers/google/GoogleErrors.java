@@ -2,6 +2,7 @@ package io.skep.drivers.google;
 
 import com.google.api.client.http.HttpResponseException;
 import com.google.api.gax.rpc.ApiException;
+import com.google.auth.Retryable;
 import com.google.cloud.compute.v1.Errors;
 import com.google.cloud.compute.v1.Operation;
 import com.google.gson.JsonArray;
@@ -22,8 +23,8 @@ final class GoogleErrors {
 
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
 
-    private static final Set<String> TRANSIENT_REASONS =
-            Set.of("rateLimitExceeded", "userRateLimitExceeded", "RATE_LIMIT_EXCEEDED", "resourceNotReady");
+    private static final Set<String> RATE_LIMIT_REASONS = Set.of(
+            "rateLimitExceeded", "userRateLimitExceeded", "RATE_LIMIT_EXCEEDED", "RESOURCE_OPERATION_RATE_EXCEEDED");
 
     static final Set<String> QUOTA_REASONS = Set.of("quotaExceeded", "QUOTA_EXCEEDED");
 
@@ -43,12 +44,36 @@ final class GoogleErrors {
     /** Returns whether a retry may succeed, because there was no response or Google reported a temporary condition. */
     static boolean isTransient(ApiException failure) {
         int status = status(failure);
-        return status == 0
+        return (status == 0 && !isLoginRejected(failure))
                 || TRANSIENT_STATUSES.contains(status)
-                || TRANSIENT_REASONS.contains(parseError(failure).reason());
+                || isRateLimit(failure)
+                || parseError(failure).reason().equals("resourceNotReady");
+    }
+
+    /** Returns whether a request was rejected for its rate. Compute Engine usually reports that with status 403. */
+    static boolean isRateLimit(ApiException failure) {
+        return status(failure) == 429
+                || RATE_LIMIT_REASONS.contains(parseError(failure).reason());
+    }
+
+    /** Returns whether Google refused to issue an access token, in which case the request was never sent. */
+    private static boolean isLoginRejected(ApiException failure) {
+        for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof Retryable tokenFailure) {
+                return !tokenFailure.isRetryable();
+            }
+        }
+        return false;
     }
 
     static RemoteException translate(String description, String project, ApiException failure) {
+        if (isLoginRejected(failure)) {
+            // Omit the cause: it quotes the exchange with the token server.
+            return new RemoteException(
+                    description + " failed: Google rejected the credentials, which may have expired or been revoked."
+                            + " Run `gcloud auth application-default login`, or set GOOGLE_APPLICATION_CREDENTIALS to a valid key.",
+                    false);
+        }
         if (status(failure) == 0) {
             String reason = String.valueOf(failure.getMessage());
             return new RemoteException(
@@ -64,7 +89,7 @@ final class GoogleErrors {
                 failure.getError().getErrorsList().stream().findFirst().orElse(Errors.getDefaultInstance());
         ErrorResponse errorResponse =
                 new ErrorResponse(failure.getHttpErrorStatusCode(), firstError.getCode(), firstError.getMessage());
-        return toException(description, project, errorResponse, false);
+        return toException(description, project, errorResponse, RATE_LIMIT_REASONS.contains(errorResponse.reason()));
     }
 
     private static RemoteException toException(
@@ -83,7 +108,10 @@ final class GoogleErrors {
                 " Request an increase on the \"Quotas\" page of project " + project + ", or use another region.";
             case "ZONE_RESOURCE_POOL_EXHAUSTED", "ZONE_RESOURCE_POOL_EXHAUSTED_WITH_DETAILS" ->
                 " Choose another zone or machine_type, or try again later.";
-            case "rateLimitExceeded", "RATE_LIMIT_EXCEEDED" -> " Try again in a minute.";
+            case "rateLimitExceeded",
+                    "userRateLimitExceeded",
+                    "RATE_LIMIT_EXCEEDED",
+                    "RESOURCE_OPERATION_RATE_EXCEEDED" -> " Try again in a minute.";
             default ->
                 switch (errorResponse.status()) {
                     case 401 -> " Run `gcloud auth application-default login`.";

@@ -2,14 +2,17 @@ package io.skep.drivers.google;
 
 import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.Instance;
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +31,14 @@ final class GoogleHosts {
 
     static final String DRIVER_NAME = "google";
 
-    private final ComputeApiFactory apiFactory;
+    private final SdkComputeApiFactory apiFactory;
     private final Map<String, String> environment;
     private final Pace clock;
     // Host creation holds the read lock. Deleting unused firewall rules takes the write lock.
     private final Map<Ownership, ReadWriteLock> locks = new ConcurrentHashMap<>();
 
-    GoogleHosts(ComputeApiFactory apiFactory, Map<String, String> environment, Pace clock) {
-        this.apiFactory = apiFactory;
+    GoogleHosts(Map<String, String> environment, Pace clock) {
+        this.apiFactory = new SdkComputeApiFactory(environment, clock);
         this.environment = environment;
         this.clock = clock;
     }
@@ -46,14 +49,11 @@ final class GoogleHosts {
             return Optional.empty(); // The project is not known yet, so the host cannot exist.
         }
         TopologyInstances instances = topologyInstances(site);
-        Optional<Instance> instance = instances.findInstance(tag);
+        Optional<Instance> instance = instances.findInstance(tag, settings.zone(tag.name()));
         if (instance.isEmpty()) {
-            Optional<String> zone = settings.zone(tag.name());
-            if (zone.isPresent()) {
-                instances.rejectForeignInstance(tag, zone.get());
-            }
             return Optional.empty();
         }
+        instances.rejectForeignInstance(tag, instance.get());
         return Optional.of(
                 ObservedInstance.read(instances, site, tag, instance.get()).toFound());
     }
@@ -71,7 +71,7 @@ final class GoogleHosts {
         String project = new DefaultProject(environment)
                 .find()
                 .orElseThrow(() -> new DriverUnavailableException("no Google Cloud project is set in the environment"));
-        ComputeApi api = openForListing(project);
+        ComputeApi api = openForListing(project, site);
         List<Tagged> hosts = new ArrayList<>();
         for (Instance instance :
                 api.listInstances(GoogleLabels.filter(site.owner().topology()))) {
@@ -90,10 +90,10 @@ final class GoogleHosts {
         return hosts;
     }
 
-    private ComputeApi openForListing(String project) throws RemoteException {
+    private ComputeApi openForListing(String project, Site site) throws RemoteException {
         try {
-            return apiFactory.forProject(project, Optional.empty());
-        } catch (MissingCredentialsException e) {
+            return apiFactory.forProject(project, Optional.empty(), site::say);
+        } catch (InvalidCredentialsException e) {
             throw new DriverUnavailableException(String.valueOf(e.getMessage()));
         }
     }
@@ -101,33 +101,63 @@ final class GoogleHosts {
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         TopologyInstances instances = topologyInstances(site);
         InstanceLifecycle lifecycle = new InstanceLifecycle(instances, site, tag, clock);
+        NamedInstance instance;
         Lock readLock = lockFor(instances).readLock();
         readLock.lockInterruptibly();
         try {
-            lifecycle.create();
+            instance = lifecycle.create();
         } finally {
             readLock.unlock();
         }
-        if (lifecycle.mayLeaveUnusedRules()) {
+        if (lifecycle.mayLeaveUnusedRules(instance.require())) {
             cleanUp(instances, site, true);
         }
-        lifecycle.updateMetadata();
-        return find(site, tag)
-                .orElseThrow(() -> new RemoteException(
-                        "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
+        lifecycle.updateMetadata(instance.require());
+        // The rules exist now, even if a list does not show them yet.
+        List<Firewall> rules = FirewallRules.of(tag.owner(), new GoogleSettings(site.settings()));
+        return ObservedInstance.of(site, tag, instance.require(), rules).toFound();
     }
 
-    void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new InstanceLifecycle(topologyInstances(site), site, tag, clock).start();
+    void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
+        TopologyInstances instances = topologyInstances(site);
+        Instance instance = findOwnInstance(instances, site, tag)
+                .orElseThrow(
+                        () -> new RemoteException("The instance of host " + tag.name() + " no longer exists", false));
+        NamedInstance.of(instances.api(), instance, clock).setPower(desired);
     }
 
-    void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new InstanceLifecycle(topologyInstances(site), site, tag, clock).stop();
+    CloudAccount checkAccount(Site site) throws RemoteException {
+        GoogleSettings settings = new GoogleSettings(site.settings());
+        try {
+            // The default project is filled in when the topology is loaded, so an absent one is unknown or sensitive.
+            if (settings.text("project").isEmpty()) {
+                apiFactory.credentials(settings.text("endpoint"));
+                return new CloudAccount("a Google Cloud project whose ID is sensitive or not known yet", List.of());
+            }
+            return new GoogleAccountCheck(topologyInstances(site).api(), settings)
+                    .run(site.owner().topology());
+        } catch (InvalidCredentialsException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    NamedInstance externalInstance(Site site, String name) throws RemoteException {
+        String zone = new GoogleSettings(site.settings())
+                .text("zone")
+                .orElseThrow(() -> new UserError("Cannot look up instance " + name + " without its zone. Set zone."));
+        return new NamedInstance(topologyInstances(site).api(), zone, name, clock);
+    }
+
+    private static Optional<Instance> findOwnInstance(TopologyInstances instances, Site site, HostTag tag)
+            throws RemoteException {
+        return instances
+                .findInstance(tag, new GoogleSettings(site.settings()).zone(tag.name()))
+                .filter(instance -> TopologyInstances.belongsTo(instance, tag));
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         TopologyInstances instances = topologyInstances(site);
-        Optional<Instance> instance = instances.findInstance(tag);
+        Optional<Instance> instance = findOwnInstance(instances, site, tag);
         if (instance.isPresent()) {
             instances.api().deleteInstance(instance.get());
         }
@@ -163,6 +193,7 @@ final class GoogleHosts {
     private TopologyInstances topologyInstances(Site site) throws RemoteException {
         GoogleSettings settings = new GoogleSettings(site.settings());
         String project = settings.text("project").orElseGet(() -> new DefaultProject(environment).require());
-        return new TopologyInstances(apiFactory.forProject(project, settings.text("endpoint")), site.owner());
+        return new TopologyInstances(
+                apiFactory.forProject(project, settings.text("endpoint"), site::say), site.owner());
     }
 }

@@ -62,7 +62,7 @@ final class GoogleSchema {
                             .replacing(),
                     optional("private_only", BOOL, "Whether to create the instance without an external IP.")
                             .replacing(),
-                    optional("external_address", TEXT, "A reserved static external IP address.")
+                    optional("external_address", TEXT, "A reserved static external IP address, or its name.")
                             .replacing(),
                     optional(
                             "reach_privately",
@@ -93,6 +93,7 @@ final class GoogleSchema {
                     optional("spot", BOOL, "Whether to create a Spot VM, which Google may stop at any time.")
                             .replacing(),
                     optional("user", TEXT, "The SSH user. Default: skep.").replacing(),
+                    optional("user_data", TEXT, "A script, starting with #!, that runs once as root on first boot."),
                     optional("labels", TEXT_MAP, "Labels of the instance and its disks."),
                     optional(
                             "metadata", TEXT_MAP, "Metadata of the instance, such as user-data or startup-script-url."),

@@ -7,6 +7,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
@@ -104,5 +106,15 @@ record GoogleSettings(Entries values) {
         return isEnabled("private_only")
                 || isEnabled("reach_privately")
                 || text("via").isPresent();
+    }
+
+    String networkName() {
+        return network().substring(network().lastIndexOf('/') + 1);
+    }
+
+    /** Returns the project that owns the network, if its path names one, as in a Shared VPC. */
+    Optional<String> networkProject() {
+        Matcher path = Pattern.compile("projects/([^/]+)/").matcher(network());
+        return path.find() ? Optional.of(path.group(1)) : Optional.empty();
     }
 }

@@ -1,11 +1,14 @@
 package io.skep.drivers.google;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -17,6 +20,23 @@ final class GoogleSettingsValidator {
     private static final Pattern LABEL_VALUE = Pattern.compile("[a-z0-9_-]{0,63}");
     private static final Set<String> RESERVED_METADATA =
             Set.of("enable-guest-attributes", "enable-oslogin", "ssh-keys", "startup-script");
+
+    private static final Pattern NETWORK_TAG = Pattern.compile("[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?");
+    private static final Pattern METADATA_KEY = Pattern.compile("[a-zA-Z0-9_-]{1,127}");
+
+    /** Google allows 64 labels, and skep adds three. */
+    private static final int MAX_LABELS = 61;
+
+    /** Google allows 64 network tags, and skep adds one for each of up to five firewall rules. */
+    private static final int MAX_TAGS = 59;
+
+    private static final int MAX_METADATA_VALUE_KIB = 256;
+
+    /** Google allows 512 KB in total, which includes skep's own entries. */
+    private static final int MAX_METADATA_KIB = 480;
+
+    /** Leaves room in one metadata value for the base64 encoding and the rest of the startup script. */
+    private static final int MAX_USER_DATA_KIB = 180;
 
     private final Entries settings;
     private final List<String> problems = new ArrayList<>();
@@ -31,6 +51,9 @@ final class GoogleSettingsValidator {
         validator.checkNetwork();
         validator.checkAccess();
         validator.checkUserLabelsAndMetadata();
+        validator.checkTagsAndCounts();
+        validator.checkMetadataSizes();
+        validator.checkUserData();
         return validator.problems;
     }
 
@@ -76,7 +99,7 @@ final class GoogleSettingsValidator {
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!FirewallPorts.SYNTAX.matcher(port).matches()) {
+            if (!FirewallPorts.isValid(port)) {
                 problems.add(
                         "open_ports: \"" + port + "\" is not a valid port. Use a value such as 80 or 8000-8010/udp.");
             }
@@ -108,6 +131,60 @@ final class GoogleSettingsValidator {
                         "metadata: " + key + " is reserved for skep. You can use startup-script-url and user-data.");
             }
         }
+    }
+
+    private void checkTagsAndCounts() {
+        List<String> tags = Values.textsOf(settings, "tags");
+        for (String tag : tags) {
+            if (!NETWORK_TAG.matcher(tag).matches()) {
+                problems.add("tags: \"" + tag
+                        + "\" is invalid. A network tag may have at most 63 lowercase letters, digits and hyphens."
+                        + " It must start with a letter and must not end with a hyphen.");
+            }
+        }
+        if (tags.size() > MAX_TAGS) {
+            problems.add("tags: at most " + MAX_TAGS + " are allowed, because skep needs the rest of Google's 64.");
+        }
+        if (Values.entriesOf(settings, "labels").entries().size() > MAX_LABELS) {
+            problems.add("labels: at most " + MAX_LABELS + " are allowed, because skep needs the rest of Google's 64.");
+        }
+    }
+
+    private void checkMetadataSizes() {
+        long total = Math.ceilDiv(userData().getBytes(UTF_8).length, 3) * 4L;
+        for (Map.Entry<String, String> entry :
+                Values.textMapOf(settings, "metadata").entrySet()) {
+            int size = entry.getValue().getBytes(UTF_8).length;
+            total += entry.getKey().length() + size;
+            if (!METADATA_KEY.matcher(entry.getKey()).matches()) {
+                problems.add("metadata: the key \"" + entry.getKey()
+                        + "\" is invalid. Keys may have at most 127 letters, digits, underscores and hyphens.");
+            }
+            if (size > MAX_METADATA_VALUE_KIB * 1024) {
+                problems.add("metadata: " + entry.getKey() + " has " + size + " bytes, but Google allows at most "
+                        + MAX_METADATA_VALUE_KIB + " KiB.");
+            }
+        }
+        if (total > MAX_METADATA_KIB * 1024L) {
+            problems.add("metadata and the encoded user_data have " + total + " bytes together, but at most "
+                    + MAX_METADATA_KIB + " KiB fit into an instance's metadata.");
+        }
+    }
+
+    private void checkUserData() {
+        if (!userData().isEmpty() && !userData().startsWith("#!")) {
+            problems.add(
+                    "user_data must be a script that starts with #!. For a cloud-config, choose an image that has cloud-init"
+                            + " and set metadata = { user-data = ... }.");
+        }
+        if (userData().getBytes(UTF_8).length > MAX_USER_DATA_KIB * 1024) {
+            problems.add("user_data may have at most " + MAX_USER_DATA_KIB
+                    + " KiB. Make the script download larger content.");
+        }
+    }
+
+    private String userData() {
+        return Values.textOf(settings, "user_data").orElse("");
     }
 
     private boolean isSet(String name) {

@@ -5,6 +5,7 @@ import com.google.cloud.compute.v1.Instance;
 import com.google.cloud.compute.v1.Tags;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.SshKey;
 import io.skep.plans.apply.Pace;
@@ -22,8 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Creates the instance of one host, or brings an existing instance in line with the configuration. Also starts and
- * stops the instance.
+ * Creates the instance of one host, or brings an existing instance in line with the configuration.
  */
 final class InstanceLifecycle {
 
@@ -31,8 +31,6 @@ final class InstanceLifecycle {
 
     /** Google allows ten guest attribute queries per minute for each instance. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(7);
-
-    private static final Set<String> STOPPED_STATUSES = Set.of("STOPPED", "SUSPENDED", "TERMINATED");
 
     private final TopologyInstances instances;
     private final Site site;
@@ -55,45 +53,31 @@ final class InstanceLifecycle {
     /**
      * Creates what is missing and updates what differs from the configuration. The metadata is left to {@link #updateMetadata}.
      */
-    void create() throws RemoteException, InterruptedException {
+    NamedInstance create() throws RemoteException, InterruptedException {
         String zone = settings.zone(tag.name())
                 .orElseThrow(() ->
                         new UserError("Host " + tag.name() + " has no zone. Set zone or zones in its driver block."));
-        Optional<Instance> existing = awaitStableStatus(instances.findInstance(tag));
-        if (existing.isEmpty()) {
-            instances.rejectForeignInstance(tag, zone);
+        Optional<Instance> existing = instances.findInstance(tag, Optional.of(zone));
+        if (existing.isPresent()) {
+            instances.rejectForeignInstance(tag, existing.get());
+            existing = NamedInstance.of(instances.api(), existing.get(), clock).awaitStable();
         }
         instances.ensureRules(FirewallRules.of(tag.owner(), settings));
-        Instance instance = existing.isPresent() ? existing.get() : insertInstance(zone);
-        if (STOPPED_STATUSES.contains(instance.getStatus())) {
-            instances.api().start(instance);
-        }
-        awaitFirstBoot();
-        updateTags(requireInstance());
-        updateLabels(requireInstance());
-    }
-
-    /** Starts the existing instance without changing its configuration. */
-    void start() throws RemoteException, InterruptedException {
-        Instance instance = requireInstance();
-        if (STOPPED_STATUSES.contains(instance.getStatus())) {
-            instances.api().start(instance);
-        }
-    }
-
-    /** Stops the existing instance. */
-    void stop() throws RemoteException, InterruptedException {
-        Instance instance = requireInstance();
-        if (!STOPPED_STATUSES.contains(instance.getStatus())) {
-            instances.api().stop(instance);
-        }
+        NamedInstance instance =
+                existing.isPresent() ? NamedInstance.of(instances.api(), existing.get(), clock) : insertInstance(zone);
+        instances.rejectForeignInstance(tag, instance.require());
+        instance.setPower(Power.ON);
+        awaitFirstBoot(instance.require());
+        updateTags(instance.require());
+        updateLabels(instance.require());
+        return instance;
     }
 
     /**
      * Returns whether the host's settings have changed, so that one of its previous firewall rules may now be unused.
      */
-    boolean mayLeaveUnusedRules() throws RemoteException, InterruptedException {
-        Entries previous = previousSettings(requireInstance());
+    boolean mayLeaveUnusedRules(Instance instance) {
+        Entries previous = previousSettings(instance);
         return new GoogleSettings(previous).managesFirewall()
                 && !SettingsJson.encode(previous).equals(SettingsJson.encode(settings.values()));
     }
@@ -102,8 +86,7 @@ final class InstanceLifecycle {
      * Updates the instance's metadata. This must be the last step, because the other steps read the previous settings
      * from the metadata.
      */
-    void updateMetadata() throws RemoteException, InterruptedException {
-        Instance instance = requireInstance();
+    void updateMetadata(Instance instance) throws RemoteException, InterruptedException {
         InstanceMetadata current = InstanceMetadata.of(instance);
         InstanceMetadata desired = current.updatedTo(permanentMetadata(current.get(InstanceMetadata.HOST_KEY)));
         if (!desired.equals(current)) {
@@ -115,57 +98,28 @@ final class InstanceLifecycle {
         }
     }
 
-    private Instance insertInstance(String zone) throws RemoteException, InterruptedException {
+    /** Creates the instance unless its name is in use. Names are unique in a zone, so this never makes a duplicate. */
+    private NamedInstance insertInstance(String zone) throws RemoteException, InterruptedException {
+        ComputeApi api = instances.api();
         site.say("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
+        Optional<String> address = settings.text("external_address");
+        if (address.isPresent()) {
+            address = Optional.of(api.catalog().resolveAddress(zone, address.get()));
+        }
         SshKey hostKey = SshKey.make(tag.name());
-        InstanceMetadata metadata = permanentMetadata(hostKey.publicLine());
-        boolean created = instances
-                .api()
-                .insertInstance(
-                        zone,
-                        new InstanceRequest(tag, settings, zone)
-                                .build(
-                                        metadata.withStartupScript(StartupScript.render(settings.user(), hostKey)),
-                                        desiredTags(Set.of())));
-        if (!created) {
-            instances.rejectForeignInstance(tag, zone);
-        }
-        return requireInstance();
-    }
-
-    /**
-     * Waits until the instance is running or stopped, and returns it. Returns empty if the instance does not exist or
-     * was being deleted.
-     */
-    private Optional<Instance> awaitStableStatus(Optional<Instance> initial)
-            throws RemoteException, InterruptedException {
-        Instant deadline = clock.now().plus(TIMEOUT);
-        Optional<Instance> instance = initial;
-        while (instance.isPresent()
-                && !instance.get().getStatus().equals("RUNNING")
-                && !STOPPED_STATUSES.contains(instance.get().getStatus())) {
-            if (clock.now().isAfter(deadline)) {
-                throw RemoteException.stillOpen("The instance of host " + tag.name() + " is still "
-                        + instance.get().getStatus() + " after " + TIMEOUT.toMinutes() + " minutes");
-            }
-            clock.pause(POLL_INTERVAL);
-            instance = instances.findInstance(tag);
-        }
-        return instance;
-    }
-
-    private Instance requireInstance() throws RemoteException, InterruptedException {
-        return awaitStableStatus(instances.findInstance(tag))
-                .orElseThrow(() -> new RemoteException(
-                        "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
+        InstanceMetadata metadata = permanentMetadata(hostKey.publicLine())
+                .withStartupScript(StartupScript.render(
+                        settings.user(), hostKey, settings.text("user_data").orElse("")));
+        api.insertInstance(
+                zone, new InstanceRequest(tag, settings, zone, address).build(metadata, desiredTags(Set.of())));
+        return new NamedInstance(api, zone, GoogleNames.instanceName(tag), clock);
     }
 
     /**
      * Waits until the startup script reports that it has finished. Until then, the instance presents an unknown SSH
      * host key.
      */
-    private void awaitFirstBoot() throws RemoteException, InterruptedException {
-        Instance instance = requireInstance();
+    private void awaitFirstBoot(Instance instance) throws RemoteException, InterruptedException {
         InstanceMetadata metadata = InstanceMetadata.of(instance);
         if (!metadata.hasStartupScript()) {
             return;
@@ -173,11 +127,8 @@ final class InstanceLifecycle {
         site.say("Waiting for the first boot of " + instance.getName());
         String expectedHostKey = metadata.get(InstanceMetadata.HOST_KEY);
         Instant deadline = clock.now().plus(TIMEOUT);
-        while (!instances
-                .api()
-                .getGuestAttributes(instance)
-                .getOrDefault(StartupScript.COMPLETION_ATTRIBUTE, "")
-                .equals(expectedHostKey)) {
+        Map<String, String> attributes = instances.api().getGuestAttributes(instance);
+        while (!attributes.getOrDefault(StartupScript.COMPLETION_ATTRIBUTE, "").equals(expectedHostKey)) {
             if (clock.now().isAfter(deadline)) {
                 throw new RemoteException(
                         "Host " + tag.name() + " did not report the end of its first boot within " + TIMEOUT.toMinutes()
@@ -188,6 +139,12 @@ final class InstanceLifecycle {
                         true);
             }
             clock.pause(POLL_INTERVAL);
+            attributes = instances.api().getGuestAttributes(instance);
+        }
+        String exitCode = attributes.getOrDefault(StartupScript.USER_DATA_ATTRIBUTE, "0");
+        if (!exitCode.equals("0")) {
+            site.say("Warning: user_data failed with exit code " + exitCode
+                    + ". Its output is in /var/lib/skep-user-data/output on the host.");
         }
     }
 

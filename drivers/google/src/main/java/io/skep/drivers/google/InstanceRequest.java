@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Builds the instance resource that is sent to Compute Engine to create a host. The disks are deleted together with the
  * instance.
  */
-record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
+record InstanceRequest(HostTag tag, GoogleSettings settings, String zone, Optional<String> externalAddress) {
 
     private static final String SCOPE_PREFIX = "https://www.googleapis.com/auth/";
 
@@ -66,7 +66,7 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
         if (!settings.isEnabled("private_only")) {
             AccessConfig.Builder accessConfig =
                     AccessConfig.newBuilder().setName("External NAT").setType("ONE_TO_ONE_NAT");
-            settings.text("external_address").ifPresent(accessConfig::setNatIP);
+            externalAddress.ifPresent(accessConfig::setNatIP);
             network.addAccessConfigs(accessConfig);
         }
         return network.build();

@@ -23,11 +23,18 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
 
     static ObservedInstance read(TopologyInstances instances, Site site, HostTag tag, Instance instance)
             throws RemoteException {
-        Entries storedSettings =
-                SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
+        Entries storedSettings = storedSettings(instance);
         // With firewall = false, the credentials may not have permission to list firewall rules.
         List<Firewall> rules = new GoogleSettings(storedSettings).managesFirewall() ? instances.listRules() : List.of();
         return new ObservedInstance(site, tag, instance, storedSettings, rules);
+    }
+
+    static ObservedInstance of(Site site, HostTag tag, Instance instance, List<Firewall> rules) {
+        return new ObservedInstance(site, tag, instance, storedSettings(instance), rules);
+    }
+
+    private static Entries storedSettings(Instance instance) {
+        return SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
     }
 
     Found toFound() {

@@ -1,8 +1,10 @@
 package io.skep.drivers.google;
 
 import com.google.cloud.compute.v1.AggregatedListInstancesRequest;
+import com.google.cloud.compute.v1.DeleteDiskRequest;
 import com.google.cloud.compute.v1.DeleteFirewallRequest;
 import com.google.cloud.compute.v1.DeleteInstanceRequest;
+import com.google.cloud.compute.v1.DisksClient;
 import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.FirewallsClient;
 import com.google.cloud.compute.v1.GetGuestAttributesInstanceRequest;
@@ -27,11 +29,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Implements {@link ComputeApi} with Google's SDK, which uses JSON over HTTP. */
 record SdkComputeApi(
-        String project, InstancesClient instancesClient, FirewallsClient firewallsClient, ComputeRequests requests)
+        String project,
+        InstancesClient instancesClient,
+        FirewallsClient firewallsClient,
+        ComputeRequests requests,
+        GoogleApiConfig config)
         implements ComputeApi {
+
+    SdkComputeApi reportingTo(Consumer<String> progress) {
+        return new SdkComputeApi(project, instancesClient, firewallsClient, requests.reportingTo(progress), config);
+    }
+
+    @Override
+    public ComputeCatalog catalog() {
+        return new ComputeCatalog(project, config, requests);
+    }
 
     @Override
     public List<Instance> listInstances(String filter) throws RemoteException {
@@ -56,11 +72,9 @@ record SdkComputeApi(
 
     @Override
     public List<Firewall> listFirewalls() throws RemoteException {
-        return requests.callWithRetries("Listing the firewall rules of project " + project, () -> {
-            List<Firewall> result = new ArrayList<>();
-            firewallsClient.list(project).iterateAll().forEach(result::add);
-            return result;
-        });
+        return requests.list(
+                "Listing the firewall rules of project " + project,
+                () -> firewallsClient.list(project).iterateAll());
     }
 
     @Override
@@ -84,9 +98,9 @@ record SdkComputeApi(
     }
 
     @Override
-    public boolean insertInstance(String zone, Instance instance) throws RemoteException {
+    public void insertInstance(String zone, Instance instance) throws RemoteException {
         try {
-            return requests.create(
+            requests.create(
                     "Creating instance " + instance.getName() + " in " + zone,
                     requestId -> instancesClient
                             .insertCallable()
@@ -117,6 +131,15 @@ record SdkComputeApi(
 
     @Override
     public void start(Instance instance) throws RemoteException {
+        try {
+            startOrResume(instance);
+        } catch (GoogleCapacityException e) {
+            throw new CapacityException(
+                    e.toShortage(project, zoneName(instance), lastSegment(instance.getMachineType())));
+        }
+    }
+
+    private void startOrResume(Instance instance) throws RemoteException {
         if (instance.getStatus().equals("SUSPENDED")) {
             requests.execute(
                     "Resuming instance " + instance.getName(),
@@ -204,6 +227,20 @@ record SdkComputeApi(
     }
 
     @Override
+    public void deleteDisk(String zone, String name) throws RemoteException {
+        DisksClient disks = config.disks();
+        requests.delete(
+                "Deleting disk " + name,
+                requestId -> disks.deleteCallable()
+                        .call(DeleteDiskRequest.newBuilder()
+                                .setProject(project)
+                                .setZone(zone)
+                                .setDisk(name)
+                                .setRequestId(requestId)
+                                .build()));
+    }
+
+    @Override
     public void insertFirewall(Firewall rule) throws RemoteException {
         requests.create(
                 "Creating firewall rule " + rule.getName(),
@@ -230,11 +267,11 @@ record SdkComputeApi(
     }
 
     /** Returns the name of the instance's zone, which Google reports as a URL. */
-    private static String zoneName(Instance instance) {
+    static String zoneName(Instance instance) {
         return lastSegment(instance.getZone());
     }
 
-    private static String lastSegment(String path) {
+    static String lastSegment(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 }

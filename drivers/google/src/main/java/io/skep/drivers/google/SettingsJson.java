@@ -21,6 +21,7 @@ final class SettingsJson {
     static String encode(Entries settings) {
         TreeMap<String, Value> storable = new TreeMap<>(settings.entries());
         storable.remove("metadata");
+        storable.remove("user_data");
         return toJson(new Entries(storable)).toString();
     }
 

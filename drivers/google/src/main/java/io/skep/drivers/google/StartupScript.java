@@ -7,10 +7,11 @@ import io.skep.drivers.SshKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 
 /**
  * The script that an instance runs on first boot. It installs the host key that skep generated, mounts the data disk
- * for Docker's data, and reports that it has finished. Google's guest agent runs it on both Debian and Ubuntu, whereas
+ * for Docker's data, runs the user's script, and reports that it has finished. Google's guest agent runs it on both Debian and Ubuntu, whereas
  * only some images have cloud-init.
  */
 final class StartupScript {
@@ -21,13 +22,17 @@ final class StartupScript {
     /** The guest attribute that the script sets when it has finished. Its value is the public host key. */
     static final String COMPLETION_ATTRIBUTE = "host-key";
 
+    /** The guest attribute that holds the exit code of {@code user_data}. */
+    static final String USER_DATA_ATTRIBUTE = "user-data-exit-code";
+
     private StartupScript() {}
 
-    /** Returns the text of the script, which contains the private host key. */
-    static String render(String user, SshKey hostKey) {
+    /** Returns the text of the script, which contains the private host key. The user data is encoded, so that no shell or locale alters it. */
+    static String render(String user, SshKey hostKey, String userData) {
         return "#!/bin/sh\nuser=" + shellQuote(user)
                 + "\nhost_key=" + shellQuote(new String(hostKey.privateFile(), US_ASCII).strip())
-                + "\nhost_key_line=" + shellQuote(hostKey.publicLine()) + "\n" + loadBody();
+                + "\nhost_key_line=" + shellQuote(hostKey.publicLine()) + "\nuser_data="
+                + shellQuote(Base64.getEncoder().encodeToString(userData.getBytes(UTF_8))) + "\n" + loadBody();
     }
 
     private static String shellQuote(String text) {

@@ -18,11 +18,9 @@ import java.util.Set;
 record TopologyInstances(ComputeApi api, Ownership owner) {
 
     /** Returns the instance of a host, regardless of its name and zone. */
-    Optional<Instance> findInstance(HostTag tag) throws RemoteException {
+    private Optional<Instance> findListedInstance(HostTag tag) throws RemoteException {
         return api.listInstances(GoogleLabels.filter(tag)).stream()
-                .filter(instance -> GoogleLabels.readTag(instance)
-                        .filter(candidate -> isSameHost(candidate, tag))
-                        .isPresent())
+                .filter(instance -> belongsTo(instance, tag))
                 .findFirst();
     }
 
@@ -39,17 +37,29 @@ record TopologyInstances(ComputeApi api, Ownership owner) {
     }
 
     /**
-     * Throws {@link ForeignHost} if the host's instance name is in use by an instance that does not belong to the host.
+     * Returns the instance of a host, or else the instance that has its name in the zone. That one may be foreign, or
+     * too new to be listed.
      */
-    void rejectForeignInstance(HostTag tag, String zone) throws RemoteException {
-        Optional<Instance> existing = api.findInstance(zone, GoogleNames.instanceName(tag));
-        if (existing.isPresent()
-                && GoogleLabels.readTag(existing.get())
-                        .filter(candidate -> isSameHost(candidate, tag))
-                        .isEmpty()) {
-            String name = existing.get().getName();
+    Optional<Instance> findInstance(HostTag tag, Optional<String> zone) throws RemoteException {
+        Optional<Instance> listed = findListedInstance(tag);
+        return listed.isPresent() || zone.isEmpty()
+                ? listed
+                : api.findInstance(zone.get(), GoogleNames.instanceName(tag));
+    }
+
+    static boolean belongsTo(Instance instance, HostTag tag) {
+        return GoogleLabels.readTag(instance)
+                .filter(candidate -> isSameHost(candidate, tag))
+                .isPresent();
+    }
+
+    /** Throws {@link ForeignHost} if the instance does not belong to the host. */
+    void rejectForeignInstance(HostTag tag, Instance existing) {
+        if (!belongsTo(existing, tag)) {
+            String zone = SdkComputeApi.zoneName(existing);
+            String name = existing.getName();
             throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and "
-                    + GoogleLabels.describeOwner(existing.get()) + ". Delete it with `gcloud compute instances delete "
+                    + GoogleLabels.describeOwner(existing) + ". Delete it with `gcloud compute instances delete "
                     + name + " --zone " + zone + " --project " + api.project()
                     + "`, or rename this topology with skep { name = \"...\" }.");
         }

@@ -1,4 +1,4 @@
-# What follows the settings that skep writes in front of it: user, host_key, host_key_line.
+# What follows the settings that skep writes in front of it: user, host_key, host_key_line, user_data.
 # It runs at each start as long as it is in the instance's metadata, and does what is not done yet.
 set -eu
 
@@ -46,10 +46,27 @@ if [ -e "$disk" ]; then
   done
 fi
 
-told=http://metadata.google.internal/computeMetadata/v1/instance/guest-attributes/skep/host-key
-if command -v curl > /dev/null; then
-  curl --silent --show-error --fail --retry 5 --request PUT --header 'Metadata-Flavor: Google' \
-    --data "$host_key_line" "$told"
-else
-  wget --quiet --output-document=- --method=PUT --header='Metadata-Flavor: Google' --body-data="$host_key_line" "$told"
+report() {
+  url=http://metadata.google.internal/computeMetadata/v1/instance/guest-attributes/skep/$1
+  if command -v curl > /dev/null; then
+    curl --silent --show-error --fail --retry 5 --request PUT --header 'Metadata-Flavor: Google' --data "$2" "$url"
+  else
+    wget --quiet --output-document=- --method=PUT --header='Metadata-Flavor: Google' --body-data="$2" "$url"
+  fi
+}
+
+# As with cloud-init, the user's script runs once, and its failure does not stop the boot.
+if [ -n "$user_data" ]; then
+  directory=/var/lib/skep-user-data
+  if [ ! -e "$directory/exit-code" ]; then
+    install -d -m 700 "$directory"
+    printf '%s' "$user_data" | base64 -d > "$directory/script"
+    chmod 700 "$directory/script"
+    code=0
+    "$directory/script" < /dev/null > "$directory/output" 2>&1 || code=$?
+    echo "$code" > "$directory/exit-code"
+  fi
+  report user-data-exit-code "$(cat "$directory/exit-code")"
 fi
+
+report host-key "$host_key_line"

@@ -3,6 +3,7 @@ package io.skep.drivers.google;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 
@@ -88,8 +89,36 @@ final class ComputeRequestSchema {
         }
     }
 
+    /** Enforces the size limits of an instance's {@code tags} or {@code metadata}. */
+    static void validateSize(String field, JsonObject object) {
+        JsonArray items = object.get("items") instanceof JsonArray array ? array : new JsonArray();
+        if (field.equals("tags")) {
+            requireAtMost("resource.tags", items.size(), 64);
+            return;
+        }
+        int total = 0;
+        for (JsonElement item : items) {
+            String key = FakeInstances.requireString(item.getAsJsonObject(), "key");
+            int size = FakeInstances.requireString(item.getAsJsonObject(), "value")
+                    .getBytes(StandardCharsets.UTF_8)
+                    .length;
+            requireMatch("resource.metadata", key, "[a-zA-Z0-9_-]{1,128}");
+            requireAtMost("resource.metadata." + key, size, 256 * 1024);
+            total += key.length() + size;
+        }
+        requireAtMost("resource.metadata", total, 512 * 1024);
+    }
+
+    private static void requireAtMost(String field, int size, int limit) {
+        if (size > limit) {
+            throw FakeComputeException.invalid("Value for field '" + field + "' is too large: maximum size " + limit
+                    + "; actual size " + size + ".");
+        }
+    }
+
     static void validateLabels(JsonObject object) {
         if (object.get("labels") instanceof JsonObject labels) {
+            requireAtMost("resource.labels", labels.size(), 64);
             for (var label : labels.entrySet()) {
                 requireMatch("resource.labels", label.getKey(), "[a-z][-_a-z0-9]{0,62}");
                 requireMatch("resource.labels", label.getValue().getAsString(), "[-_a-z0-9]{0,63}");

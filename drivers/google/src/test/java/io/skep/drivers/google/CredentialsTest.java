@@ -81,7 +81,7 @@ class CredentialsTest {
     @Test
     void an_emulator_needs_no_credentials_and_no_thread_blocks_jvm_exit() throws Exception {
         try (FakeCompute compute = new FakeCompute()) {
-            assertThat(findHostInSubprocess(directory.resolve("missing.json"), compute.endpoint()))
+            assertThat(findHostInSubprocess(directory.resolve("missing.json"), compute.openEmulator()))
                     .isEqualTo("Optional.empty");
         }
     }

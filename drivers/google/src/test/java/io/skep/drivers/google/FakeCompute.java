@@ -3,26 +3,40 @@ package io.skep.drivers.google;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.contract.CloudFaults;
+import io.skep.drivers.contract.MockCloud;
+import io.skep.drivers.contract.SimulatedTime;
+import io.skep.plans.apply.Pace;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory mock of the Compute Engine REST API (v1), served over HTTP. It implements the calls that skep uses, for
  * the project {@code acme}. Like the real service, it validates requests strictly and completes operations
  * asynchronously. Requests are handled one at a time.
  */
-final class FakeCompute implements AutoCloseable {
+public final class FakeCompute implements MockCloud, CloudFaults {
 
     private static final String PROJECT_PATH = "/compute/v1/projects/acme/";
     private static final int UNLIMITED = Integer.MAX_VALUE;
@@ -37,17 +51,35 @@ final class FakeCompute implements AutoCloseable {
     /** Errors to return for the next requests instead of handling them. */
     final Deque<FakeComputeException> queuedErrors = new ArrayDeque<>();
 
-    /**
-     * Counts down with each mutating request. The request that brings it to zero is executed, but its response is
-     * dropped.
-     */
-    int dropResponseCountdown;
+    /** The paths after {@code projects/} that the credentials may not use. */
+    final Set<String> forbiddenPaths = new HashSet<>();
 
+    final FakeComputeReads reads = new FakeComputeReads(this);
+
+    /** If set, the error code and message with which the creation of every instance fails. */
+    String @Nullable [] shortage;
+
+    /** Counts down with each mutating request. The one that brings it to zero is executed, but gets no response. */
+    private int dropResponseCountdown;
+
+    private boolean responseWasLost;
+    private @Nullable Guests guests;
+    private final Set<String> guestNames = new HashSet<>();
+
+    /** The calls to the guests that the current request causes. They run after the lock is released. */
+    private final List<Runnable> guestCalls = new ArrayList<>();
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final List<HttpServer> servers = new ArrayList<>();
     private final String endpoint = openEndpoint(new AtomicInteger(UNLIMITED));
+    final FakeGoogleLogin login = new FakeGoogleLogin(endpoint);
 
-    String endpoint() {
-        return endpoint;
+    public FakeCompute() {}
+
+    /** Opens an endpoint that needs no credentials, and returns its URL. */
+    String openEmulator() {
+        return listen(exchange -> serve(exchange, new AtomicInteger(UNLIMITED), false));
     }
 
     /**
@@ -55,9 +87,14 @@ final class FakeCompute implements AutoCloseable {
      * mutating requests. The last of them is executed, but its response is dropped.
      */
     String openEndpoint(AtomicInteger remaining) {
+        return listen(exchange -> serve(exchange, remaining, true));
+    }
+
+    private String listen(HttpHandler handler) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.createContext("/", exchange -> serve(exchange, remaining));
+            server.createContext("/", handler);
+            server.setExecutor(executor);
             server.start();
             servers.add(server);
             return "http://127.0.0.1:" + server.getAddress().getPort();
@@ -66,49 +103,218 @@ final class FakeCompute implements AutoCloseable {
         }
     }
 
-    int resourceCount() {
-        int disks = instances.byPath.values().stream()
-                .mapToInt(instance -> instance.getAsJsonArray("disks").size())
-                .sum();
-        return instances.byPath.size() + disks + firewalls.byPath.size();
+    /** Adds a running instance without skep's labels, as Docker Machine leaves one, and its disk {@code NAME-disk}. */
+    public synchronized void addForeignMachine(String zone, String name) {
+        JsonObject instance = JsonParser.parseString("""
+                {status: 'RUNNING', disks: [{boot: true}], tags: {items: ['docker-machine']},
+                 networkInterfaces: [{networkIP: '10.132.0.99', accessConfigs: [{natIP: '192.0.2.99'}]}]}
+                """).getAsJsonObject();
+        instance.addProperty("name", name);
+        instance.addProperty("zone", "zones/" + zone);
+        instances.byPath.put("zones/" + zone + "/instances/" + name, instance);
+        instances.retainedDisks.add("zones/" + zone + "/disks/" + name + "-disk");
+    }
+
+    /** Returns an instance's metadata, from whose {@code ssh-keys} Google's guest agent creates the users. */
+    public synchronized Map<String, String> metadata(String name) {
+        return instances.byPath.values().stream()
+                .filter(instance ->
+                        FakeInstances.requireString(instance, "name").equals(name))
+                .map(FakeInstances::metadata)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Sets a guest attribute in the namespace {@code skep}, as the startup script does. */
+    public synchronized void setGuestAttribute(String name, String key, String value) {
+        instances.reportedAttributes.computeIfAbsent(name, _ -> new TreeMap<>()).put(key, value);
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return environment(endpoint);
+    }
+
+    Map<String, String> environment(String url) {
+        return Map.of(
+                "GOOGLE_CLOUD_PROJECT",
+                "acme",
+                "GOOGLE_APPLICATION_CREDENTIALS",
+                login.keyFile.toString(),
+                "CLOUDSDK_API_ENDPOINT_OVERRIDES_COMPUTE",
+                url + "/compute/v1/");
+    }
+
+    @Override
+    public synchronized int objects() {
+        return firewalls.byPath.size()
+                + instances.byPath.values().stream()
+                        .filter(instance -> instance.has("labels"))
+                        .mapToInt(
+                                instance -> 1 + instance.getAsJsonArray("disks").size())
+                        .sum();
+    }
+
+    /**
+     * {@inheritDoc} The guests stand in for Google's guest agent and metadata server: they create the user from {@link
+     * #metadata}, and pass what the startup script reports to {@link #setGuestAttribute}. skep waits for that report.
+     */
+    @Override
+    public synchronized void runMachinesOn(Guests guests) {
+        this.guests = guests;
+        instances.simulatesFirstBoot = false;
+    }
+
+    void bootGuest(JsonObject instance) {
+        Guests current = guests;
+        if (current == null) {
+            return;
+        }
+        String name = FakeInstances.requireString(instance, "name");
+        String script = FakeInstances.metadata(instance).getOrDefault("startup-script", "");
+        guestNames.add(name);
+        guestCalls.add(() -> {
+            Guests.Addresses addresses = current.boot(name, script.getBytes(StandardCharsets.UTF_8));
+            synchronized (this) {
+                FakeInstances.setPublicAddress(instance, addresses.publicAddress());
+                FakeInstances.primaryInterface(instance).addProperty("networkIP", addresses.privateAddress());
+            }
+        });
+    }
+
+    void removeInstance(String path) {
+        String name = SdkComputeApi.lastSegment(path);
+        instances.byPath.remove(path);
+        instances.reportedAttributes.remove(name);
+        Guests current = guests;
+        if (current != null && guestNames.remove(name)) {
+            guestCalls.add(() -> current.remove(name));
+        }
+    }
+
+    @Override
+    public synchronized Duration throttle(int requests) {
+        queuedErrors.addAll(Collections.nCopies(
+                requests, new FakeComputeException(403, "rateLimitExceeded", "Rate Limit Exceeded")));
+        return Duration.ZERO;
+    }
+
+    @Override
+    public Duration waited() {
+        return time.slept();
+    }
+
+    @Override
+    public synchronized void paginate() {
+        reads.paginated = true;
+    }
+
+    @Override
+    public synchronized void lagReads(int count) {
+        reads.laggingReads = count;
+    }
+
+    @Override
+    public synchronized boolean expireTokenAfter(int requests) {
+        login.requestsUntilExpiry = requests;
+        return true;
+    }
+
+    @Override
+    public synchronized void exhaustCapacity() {
+        shortage = new String[] {"ZONE_RESOURCE_POOL_EXHAUSTED", "The zone does not have enough resources available."};
+    }
+
+    @Override
+    public synchronized void exhaustQuota() {
+        shortage = new String[] {"QUOTA_EXCEEDED", "Quota 'CPUS' exceeded. Limit: 8.0 in region europe-west1."};
+    }
+
+    @Override
+    public synchronized void loseResponseTo(int mutation) {
+        dropResponseCountdown = mutation;
+        responseWasLost = false;
+    }
+
+    @Override
+    public synchronized boolean responseWasLost() {
+        return responseWasLost;
+    }
+
+    @Override
+    public synchronized void changeAddressOnStart() {
+        instances.changesAddressOnStart = true;
+    }
+
+    @Override
+    public synchronized void clear() {
+        queuedErrors.clear();
+        reads.clearFaults();
+        login.requestsUntilExpiry = -1;
+        shortage = null;
+        dropResponseCountdown = 0;
+        instances.changesAddressOnStart = false;
     }
 
     @Override
     public void close() {
         servers.forEach(server -> server.stop(0));
+        executor.close();
+        login.close();
     }
 
-    private synchronized void serve(HttpExchange exchange, AtomicInteger remaining) throws IOException {
+    private record Reply(int status, String body) {}
+
+    private void serve(HttpExchange exchange, AtomicInteger remaining, boolean needsToken) throws IOException {
         try (exchange) {
-            String method = exchange.getRequestMethod();
-            String path = exchange.getRequestURI().getPath();
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            if (remaining.get() == 0) {
-                return;
+            Optional<Reply> reply;
+            List<Runnable> calls;
+            synchronized (this) {
+                reply = remaining.get() == 0 ? Optional.empty() : respond(exchange, body, remaining, needsToken);
+                calls = List.copyOf(guestCalls);
+                guestCalls.clear();
             }
-            operations.tick();
-            boolean mutating = !method.equals("GET");
-            JsonObject response;
-            int status = 200;
-            try {
-                response = handle(method, path, query(exchange), body, mutating);
-            } catch (FakeComputeException apiError) {
-                status = apiError.status;
-                response = apiError.body();
-            } catch (RuntimeException e) {
-                status = 501;
-                response = new FakeComputeException(501, "notImplemented", method + " " + path + ": " + e).body();
+            calls.forEach(Runnable::run);
+            if (reply.isPresent()) {
+                byte[] bytes = reply.get().body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().add("Content-Type", "application/json; charset=UTF-8");
+                // On a reused connection, Nagle's algorithm delays each response by 40 ms.
+                exchange.getResponseHeaders().add("Connection", "close");
+                exchange.sendResponseHeaders(reply.get().status(), bytes.length);
+                exchange.getResponseBody().write(bytes);
             }
-            if (mutating
-                    && (--dropResponseCountdown == 0
-                            || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
-                return;
-            }
-            byte[] bytes = response.toString().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", "application/json; charset=UTF-8");
-            exchange.sendResponseHeaders(status, bytes.length);
-            exchange.getResponseBody().write(bytes);
         }
+    }
+
+    /** Handles a request. Returns empty if its response is to be dropped. */
+    private Optional<Reply> respond(HttpExchange exchange, String body, AtomicInteger remaining, boolean needsToken) {
+        String method = exchange.getRequestMethod();
+        String path = exchange.getRequestURI().getPath();
+        boolean isLogin = path.equals(FakeGoogleLogin.TOKEN_PATH);
+        boolean mutating = !method.equals("GET") && !isLogin;
+        operations.tick();
+        JsonObject response;
+        int status = 200;
+        try {
+            if (needsToken && !isLogin) {
+                login.authenticate(exchange.getRequestHeaders().getFirst("Authorization"));
+            }
+            response = isLogin ? login.issueToken() : handle(method, path, query(exchange), body, mutating);
+        } catch (FakeComputeException apiError) {
+            status = apiError.status;
+            response = apiError.body();
+        } catch (RuntimeException e) {
+            status = 501;
+            response = new FakeComputeException(501, "notImplemented", method + " " + path + ": " + e).body();
+        }
+        if (mutating
+                && (--dropResponseCountdown == 0
+                        || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
+            responseWasLost = true;
+            return Optional.empty();
+        }
+        return Optional.of(new Reply(status, response.toString()));
     }
 
     private static Map<String, String> query(HttpExchange exchange) {
@@ -125,13 +331,17 @@ final class FakeCompute implements AutoCloseable {
         if (!queuedErrors.isEmpty()) {
             throw queuedErrors.remove();
         }
+        String resourcePath = path.replaceFirst("^/compute/v1/projects/", "");
+        if (forbiddenPaths.contains(resourcePath)) {
+            throw new FakeComputeException(403, "forbidden", "Required permission for 'projects/" + resourcePath + "'");
+        }
+        if (!mutating) {
+            return reads.read(resourcePath, query);
+        }
         if (!path.startsWith(PROJECT_PATH)) {
             throw FakeComputeException.notFound(path.replaceFirst("^/compute/v1/", ""));
         }
         String relativePath = path.substring(PROJECT_PATH.length());
-        if (!mutating) {
-            return read(relativePath, query);
-        }
         String requestId = query.getOrDefault("requestId", "");
         ComputeRequestSchema.requireMatch("requestId", requestId, "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
         JsonObject previousOperation = operations.findByRequestId(requestId);
@@ -147,20 +357,18 @@ final class FakeCompute implements AutoCloseable {
         return operation;
     }
 
-    private JsonObject read(String relativePath, Map<String, String> query) {
-        if (relativePath.equals("aggregated/instances")) {
-            return instances.list("https://www.googleapis.com" + PROJECT_PATH, query.getOrDefault("filter", ""));
-        }
-        if (relativePath.equals("global/firewalls")) {
-            return firewalls.list();
-        }
-        if (relativePath.contains("/operations/")) {
-            return operations.get(relativePath.replace("/operations/", "/"));
-        }
-        JsonObject instance = instances.byPath.get(relativePath.replaceFirst("/getGuestAttributes$", ""));
-        if (instance == null) {
-            throw FakeComputeException.notFound("projects/acme/" + relativePath);
-        }
-        return relativePath.endsWith("/getGuestAttributes") ? instances.guestAttributes(instance) : instance;
+    /** Returns a driver that logs in to this mock and waits on its simulated clock. */
+    GoogleDriver driver() {
+        return new GoogleDriver(environment(), new Pace() {
+            @Override
+            public Instant now() {
+                return time.instant();
+            }
+
+            @Override
+            public void pause(Duration duration) {
+                time.sleep(duration);
+            }
+        });
     }
 }

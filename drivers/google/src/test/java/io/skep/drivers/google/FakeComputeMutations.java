@@ -2,7 +2,6 @@ package io.skep.drivers.google;
 
 import com.google.gson.JsonObject;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Handles the mutating requests of {@link FakeCompute}. Each request is validated, becomes visible immediately as in
@@ -21,11 +20,13 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         if (segments.length == 3 && method.equals("POST")) {
             return insertInstance(scope, segments[1], body);
         }
-        String target = scope + "/instances/" + segments[3];
+        String target = scope + "/" + segments[2] + "/" + segments[3];
+        if (segments[2].equals("disks") && method.equals("DELETE")) {
+            return deleteDisk(scope, target);
+        }
         if (segments.length == 4 && method.equals("DELETE")) {
-            JsonObject operation = delete(scope, target, compute.instances.byPath);
-            Objects.requireNonNull(compute.instances.byPath.get(target)).addProperty("status", "STOPPING");
-            return operation;
+            requireReady(target, compute.instances.byPath).addProperty("status", "STOPPING");
+            return startOperation(scope, target, "delete", () -> compute.removeInstance(target), () -> {});
         }
         JsonObject instance = requireReady(target, compute.instances.byPath);
         return switch (segments[4]) {
@@ -49,6 +50,13 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         requireAbsent(target, compute.instances.byPath);
         compute.instances.add(baseUrl, zone, body);
         compute.instances.byPath.put(target, body);
+        compute.reads.recordCreation(target);
+        if (compute.shortage != null) {
+            compute.operations.nextFailure = compute.shortage;
+        }
+        if (compute.operations.nextFailure == null) {
+            compute.bootGuest(body);
+        }
         return startOperation(
                 scope,
                 target,
@@ -62,6 +70,7 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         requireAbsent(target, compute.firewalls.byPath);
         compute.firewalls.add(baseUrl, body);
         compute.firewalls.byPath.put(target, body);
+        compute.reads.recordCreation(target);
         return startOperation("global", target, "insert", () -> {}, () -> compute.firewalls.byPath.remove(target));
     }
 
@@ -70,7 +79,19 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
             throw FakeComputeException.invalid("The instance is not " + requiredStatus + ".");
         }
         instance.addProperty("status", "STAGING");
+        compute.instances.renewAddress(instance);
         return startOperation(scope, target, "start", () -> instance.addProperty("status", "RUNNING"), () -> {});
+    }
+
+    private JsonObject deleteDisk(String scope, String target) {
+        if (!compute.instances.retainedDisks.contains(target)) {
+            throw FakeComputeException.notFound("projects/acme/" + target);
+        }
+        if (compute.instances.byPath.containsKey(target.replaceFirst("/disks/(.*)-disk$", "/instances/$1"))) {
+            throw new FakeComputeException(
+                    400, "resourceInUseByAnotherResource", "The disk resource '" + target + "' is already being used");
+        }
+        return startOperation(scope, target, "delete", () -> compute.instances.retainedDisks.remove(target), () -> {});
     }
 
     private JsonObject delete(String scope, String target, Map<String, JsonObject> resources) {

@@ -1,6 +1,5 @@
 package io.skep.drivers.google;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.Map;
@@ -13,17 +12,6 @@ final class FakeFirewalls {
     private static final Set<String> PROTOCOLS_WITH_PORTS = Set.of("tcp", "udp", "sctp");
 
     final Map<String, JsonObject> byPath = new TreeMap<>();
-
-    JsonObject list() {
-        JsonObject list = new JsonObject();
-        list.addProperty("kind", "compute#firewallList");
-        if (!byPath.isEmpty()) {
-            JsonArray items = new JsonArray();
-            byPath.values().forEach(items::add);
-            list.add("items", items);
-        }
-        return list;
-    }
 
     void add(String baseUrl, JsonObject rule) {
         ComputeRequestSchema.validate("firewall", rule);

@@ -4,7 +4,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,29 +19,27 @@ final class FakeInstances {
     /** Keyed by {@code zones/ZONE/instances/NAME}. */
     final Map<String, JsonObject> byPath = new TreeMap<>();
 
+    /** The paths of the disks that outlive their instance. */
+    final Set<String> retainedDisks = new TreeSet<>();
+
+    /** The guest attributes that were set explicitly, by instance name. */
+    final Map<String, Map<String, String>> reportedAttributes = new TreeMap<>();
+
+    /** Whether the mock reports the end of a first boot itself, as it does if no guest runs the script. */
+    boolean simulatesFirstBoot = true;
+
+    boolean changesAddressOnStart;
+
     private int sequence;
 
-    JsonObject list(String baseUrl, String filter) {
+    /** Returns the instances that match a list filter, by path. */
+    Map<String, JsonObject> matching(String filter) {
         Map<String, String> requiredLabels = parseFilter(filter);
-        JsonObject items = new JsonObject();
-        byPath.forEach((path, instance) -> {
-            String zone = path.substring(0, path.indexOf("/instances/"));
-            if (!items.has(zone)) {
-                JsonObject scoped = new JsonObject();
-                scoped.add("instances", new JsonArray());
-                items.add(zone, scoped);
-            }
-            if (requiredLabels.entrySet().stream()
-                    .allMatch(label -> hasLabel(instance, label.getKey(), label.getValue()))) {
-                items.getAsJsonObject(zone).getAsJsonArray("instances").add(instance);
-            }
-        });
-        JsonObject list = new JsonObject();
-        list.addProperty("kind", "compute#instanceAggregatedList");
-        list.addProperty("id", "projects/acme/aggregated/instances");
-        list.add("items", items);
-        list.addProperty("selfLink", baseUrl + "aggregated/instances");
-        return list;
+        Map<String, JsonObject> matches = new TreeMap<>(byPath);
+        matches.values()
+                .removeIf(instance -> !requiredLabels.entrySet().stream()
+                        .allMatch(label -> hasLabel(instance, label.getKey(), label.getValue())));
+        return matches;
     }
 
     private static Map<String, String> parseFilter(String filter) {
@@ -66,6 +66,8 @@ final class FakeInstances {
         ComputeRequestSchema.validate("instance", instance);
         ComputeRequestSchema.validateName(requireString(instance, "name"));
         ComputeRequestSchema.validateLabels(instance);
+        ComputeRequestSchema.validateSize("tags", instance.getAsJsonObject("tags"));
+        ComputeRequestSchema.validateSize("metadata", instance.getAsJsonObject("metadata"));
         ComputeRequestSchema.requireMatch(
                 "resource.machineType",
                 requireString(instance, "machineType"),
@@ -126,6 +128,8 @@ final class FakeInstances {
         }
         if (isLabelUpdate) {
             ComputeRequestSchema.validateLabels(body);
+        } else {
+            ComputeRequestSchema.validateSize(field, body);
         }
         instance.add(field, isLabelUpdate ? body.get("labels") : body);
         renewFingerprints(instance);
@@ -138,25 +142,54 @@ final class FakeInstances {
         instance.getAsJsonObject("tags").addProperty("fingerprint", "t" + sequence);
     }
 
-    /** Returns the guest attributes that the startup script publishes once it has run. */
-    JsonObject guestAttributes(JsonObject instance) {
+    /** Gives a starting instance another ephemeral address, if that fault is active. */
+    void renewAddress(JsonObject instance) {
+        if (changesAddressOnStart) {
+            sequence++;
+            setPublicAddress(instance, "203.0.113." + sequence);
+        }
+    }
+
+    static void setPublicAddress(JsonObject instance, String address) {
+        if (primaryInterface(instance).get("accessConfigs") instanceof JsonArray accessConfigs) {
+            accessConfigs.get(0).getAsJsonObject().addProperty("natIP", address);
+        }
+    }
+
+    static JsonObject primaryInterface(JsonObject instance) {
+        return instance.getAsJsonArray("networkInterfaces").get(0).getAsJsonObject();
+    }
+
+    static Map<String, String> metadata(JsonObject instance) {
         Map<String, String> metadata = new TreeMap<>();
         for (JsonElement item : instance.getAsJsonObject("metadata").getAsJsonArray("items")) {
             metadata.put(requireString(item.getAsJsonObject(), "key"), requireString(item.getAsJsonObject(), "value"));
         }
+        return metadata;
+    }
+
+    /** Returns the guest attributes that the startup script publishes once it has run. */
+    JsonObject guestAttributes(JsonObject instance) {
+        Map<String, String> metadata = metadata(instance);
+        Map<String, String> reported =
+                new TreeMap<>(reportedAttributes.getOrDefault(requireString(instance, "name"), Map.of()));
         Matcher key = HOST_KEY.matcher(metadata.getOrDefault("startup-script", ""));
+        if (simulatesFirstBoot && metadata.getOrDefault("ssh-keys", "").contains(":ssh-ed25519 ") && key.find()) {
+            reported.put("host-key", key.group(1));
+        }
         if (!requireString(instance, "status").equals("RUNNING")
                 || !"TRUE".equals(metadata.get("enable-guest-attributes"))
-                || !metadata.getOrDefault("ssh-keys", "").contains(":ssh-ed25519 ")
-                || !key.find()) {
+                || reported.isEmpty()) {
             throw FakeComputeException.notFound("skep/");
         }
-        JsonObject entry = new JsonObject();
-        entry.addProperty("namespace", "skep");
-        entry.addProperty("key", "host-key");
-        entry.addProperty("value", key.group(1));
         JsonArray items = new JsonArray();
-        items.add(entry);
+        reported.forEach((name, text) -> {
+            JsonObject entry = new JsonObject();
+            entry.addProperty("namespace", "skep");
+            entry.addProperty("key", name);
+            entry.addProperty("value", text);
+            items.add(entry);
+        });
         JsonObject value = new JsonObject();
         value.add("items", items);
         JsonObject attributes = new JsonObject();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.apply.Pace;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,13 +36,12 @@ class GoogleDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return driver(new FakePace(), compute.endpoint());
+        return compute.driver();
     }
 
-    private static Driver driver(Pace clock, String endpoint) {
-        SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(clock);
-        return new GoogleDriver(() -> new GoogleHosts(
-                (project, _) -> apiFactory.forProject(project, Optional.of(endpoint)), Map.of(), clock));
+    @Override
+    protected Optional<CloudFaults> faults() {
+        return Optional.of(compute);
     }
 
     /**
@@ -65,12 +66,12 @@ class GoogleDriverTest extends PoweredContract {
                 clock.pause(duration);
             }
         };
-        return driver(killingPace, compute.openEndpoint(remaining));
+        return new GoogleDriver(compute.environment(compute.openEndpoint(remaining)), killingPace);
     }
 
     @Override
     protected int objects() {
-        return compute.resourceCount();
+        return compute.objects();
     }
 
     @Override
@@ -116,7 +117,7 @@ class GoogleDriverTest extends PoweredContract {
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
 
         for (int lostResponse = 1; lostResponse <= requests; lostResponse++) {
-            compute.dropResponseCountdown = lostResponse;
+            compute.loseResponseTo(lostResponse);
             assertThat(driver().create(sites().site(settings()), sites().tag("alpha"))
                             .ready())
                     .isTrue();
@@ -130,8 +131,8 @@ class GoogleDriverTest extends PoweredContract {
     @Tag("clouds")
     @Test
     void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
-        String block = "driver \"google\" {";
-        new ExampleRunner("google", folder, Map.of("SKEP_VAR_project", "acme"))
-                .run(text -> text.replace(block, block + "\nendpoint = \"" + compute.endpoint() + "\""), this::objects);
+        Map<String, String> environment = new TreeMap<>(compute.environment());
+        environment.put("SKEP_VAR_project", "acme");
+        new ExampleRunner("google", folder, environment).run(text -> text, this::objects);
     }
 }

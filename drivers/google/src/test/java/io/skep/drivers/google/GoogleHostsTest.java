@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.skep.drivers.Driver;
+import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl;
+import io.skep.drivers.Site;
+import io.skep.drivers.SshKey;
+import io.skep.drivers.contract.MockCloud;
 import io.skep.drivers.contract.Sites;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -18,16 +21,21 @@ import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,16 +59,12 @@ class GoogleHostsTest {
 
     private final FakeCompute compute = new FakeCompute();
     private Sites sites;
-    private Driver driver;
+    private GoogleDriver driver;
 
     @BeforeEach
     void setUp() {
         sites = new Sites(directory, "shop", "f81d4fae-7dec-11d0-a765-00a0c91e6bf6");
-        SdkComputeApiFactory apiFactory = new SdkComputeApiFactory(new FakePace());
-        driver = new GoogleDriver(() -> new GoogleHosts(
-                (project, _) -> apiFactory.forProject(project, Optional.of(compute.endpoint())),
-                Map.of("GOOGLE_CLOUD_PROJECT", "acme"),
-                new FakePace()));
+        driver = compute.driver();
     }
 
     @AfterEach
@@ -193,7 +197,7 @@ class GoogleHostsTest {
             driver.destroy(sites.site(DEFAULT_SETTINGS), tag);
             return tag;
         });
-        assertThat(compute.resourceCount()).isZero();
+        assertThat(compute.objects()).isZero();
         assertThat(sites.ownFolder()).isEmptyDirectory();
     }
 
@@ -258,6 +262,9 @@ class GoogleHostsTest {
         compute.queuedErrors.add(new FakeComputeException(403, "rateLimitExceeded", "Rate Limit Exceeded"));
         assertThat(create("alpha", DEFAULT_SETTINGS).ready()).isTrue();
         assertThat(compute.queuedErrors).isEmpty();
+        assertThat(sites.lines)
+                .filteredOn(line -> line.matches("Waiting 5\\ds for the rate limit.*"))
+                .hasSize(2);
     }
 
     @Test
@@ -291,7 +298,7 @@ class GoogleHostsTest {
     void a_quota_or_capacity_failure_leaves_no_resources_behind(String errorCode, String location, String advice)
             throws Exception {
         create("alpha", DEFAULT_SETTINGS);
-        int objects = compute.resourceCount();
+        int objects = compute.objects();
         compute.operations.nextFailure = new String[] {errorCode, "Limit: 8.0."};
         assertThatThrownBy(() -> create("beta", DEFAULT_SETTINGS))
                 .hasMessage("No e2-small is available in " + location + " (" + errorCode + ")")
@@ -299,7 +306,85 @@ class GoogleHostsTest {
                     assertThat(e.shortage().message()).isEqualTo("Limit: 8.0.");
                     assertThat(e.shortage().advice()).contains(advice);
                 });
-        assertThat(compute.resourceCount()).isEqualTo(objects);
+        assertThat(compute.objects()).isEqualTo(objects);
         assertThat(create("beta", DEFAULT_SETTINGS).ready()).isTrue();
+    }
+
+    @Test
+    void manages_a_machine_that_docker_machine_created() throws Exception {
+        Site site = sites.site(DEFAULT_SETTINGS);
+        compute.addForeignMachine("europe-west1-b", "old");
+        assertThat(driver.findExternal(site, "old"))
+                .contains(new ExternalHosts.ExternalHost(
+                        ExternalHosts.Status.RUNNING, Optional.of("192.0.2.99"), Optional.of("10.132.0.99")));
+        driver.setExternalPower(site, "old", PowerControl.Power.KILLED);
+        assertThat(driver.findExternal(site, "old").orElseThrow().status()).isEqualTo(ExternalHosts.Status.STOPPED);
+        driver.setExternalPower(site, "old", PowerControl.Power.ON);
+        assertThat(driver.findExternal(site, "old").orElseThrow().status()).isEqualTo(ExternalHosts.Status.RUNNING);
+        driver.destroyExternal(site, "old", Optional.empty());
+        assertThat(driver.findExternal(site, "old")).isEmpty();
+        assertThat(compute.instances.retainedDisks).isEmpty();
+        driver.destroyExternal(site, "old", Optional.empty());
+    }
+
+    @Test
+    void resolves_the_name_of_a_reserved_address() throws Exception {
+        Found host = create("alpha", settingsWith(Map.of("external_address", Values.text("front"))));
+        assertThat(host.endpoint().orElseThrow().address()).isEqualTo("192.0.2.44");
+    }
+
+    @Test
+    void accepts_the_largest_valid_settings_and_warns_if_user_data_fails() throws Exception {
+        List<String> names =
+                IntStream.range(0, 61).mapToObj(number -> "n" + number).toList();
+        Map<String, Value> settings = settingsWith(Map.of(
+                "open_ports", Values.texts(List.of("80")),
+                "engine_from", Values.texts(List.of("198.51.100.0/24")),
+                "tags", Values.texts(names.subList(0, 59)),
+                "labels", Values.textEntries(names.stream().collect(Collectors.toMap(name -> name, name -> name))),
+                "metadata", Values.textEntries(Map.of("large", "x".repeat(240 * 1024 - 5))),
+                "user_data", Values.text("#!" + "x".repeat(180 * 1024 - 2))));
+        assertThat(driver.problems(Value.Entries.of(settings))).isEmpty();
+        compute.setGuestAttribute("shop-alpha", "user-data-exit-code", "3");
+
+        assertThat(create("alpha", settings).ready()).isTrue();
+        assertThat(sites.lines).anyMatch(line -> line.contains("user_data failed with exit code 3"));
+    }
+
+    @Test
+    void the_mock_runs_its_machines_on_guests() throws Exception {
+        Map<String, String> scripts = new ConcurrentHashMap<>();
+        compute.runMachinesOn(new MockCloud.Guests() {
+            @Override
+            public Addresses boot(String name, byte[] firstBoot) {
+                scripts.put(name, new String(firstBoot, StandardCharsets.UTF_8));
+                compute.setGuestAttribute(
+                        name,
+                        "host-key",
+                        Objects.requireNonNull(compute.metadata(name).get(InstanceMetadata.HOST_KEY)));
+                return new Addresses("192.0.2.1", "10.0.0.1");
+            }
+
+            @Override
+            public void remove(String name) {
+                scripts.remove(name);
+            }
+        });
+
+        Found host = create("alpha", DEFAULT_SETTINGS);
+        assertThat(host.endpoint().orElseThrow().address()).isEqualTo("192.0.2.1");
+        assertThat(host.privateAddress()).contains("10.0.0.1");
+        assertThat(scripts.get("shop-alpha")).startsWith("#!/bin/sh");
+        driver.destroy(sites.site(DEFAULT_SETTINGS), sites.tag("alpha"));
+        assertThat(scripts).isEmpty();
+    }
+
+    @Test
+    void sends_non_ascii_text_unchanged() throws Exception {
+        String script = "#!/bin/sh\necho 'ü €'\n";
+        create("alpha", settingsWith(Map.of("metadata", Values.textEntries(Map.of("note", "ü €")))));
+        assertThat(instance("alpha").toString()).contains("ü €");
+        assertThat(StartupScript.render("skep", SshKey.make("alpha"), script))
+                .contains(Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -137,4 +137,18 @@ class GoogleSettingsTest {
         assertThat(new DefaultProject(Map.of("GOOGLE_APPLICATION_CREDENTIALS", key.toString())).require())
                 .isEqualTo("of-key");
     }
+
+    @Test
+    void enforces_the_limits_of_tags_ports_metadata_and_user_data() {
+        assertThat(problems(Map.of(
+                        "tags",
+                        Values.texts(List.of("Web")),
+                        "open_ports",
+                        Values.texts(List.of("70000")),
+                        "user_data",
+                        Values.text("#cloud-config"),
+                        "metadata",
+                        Values.textEntries(Map.of("a.b", "€".repeat(90_000))))))
+                .hasSize(5);
+    }
 }

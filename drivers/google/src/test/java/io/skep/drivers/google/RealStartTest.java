@@ -27,10 +27,12 @@ class RealStartTest {
 
     private static final String FAKE_GUEST_AGENT = """
             until systemctl is-active --quiet ssh.service; do sleep 1; done
-            printf '#!/bin/sh\\necho "$@" > /root/told\\n' > /usr/local/bin/curl
+            printf '#!/bin/sh\\necho "$@" >> /root/told\\n' > /usr/local/bin/curl
             chmod +x /usr/local/bin/curl
             systemd-run --quiet sh -c 'sleep 2; useradd --create-home skep; mkdir ~skep/.ssh; echo key > ~skep/.ssh/authorized_keys'
             """;
+
+    private static final String USER_DATA = "#!/bin/sh\necho 'ü €' >> /root/ran\nexit 3\n";
 
     @TempDir
     private Path directory;
@@ -62,14 +64,16 @@ class RealStartTest {
         SshKey key = SshKey.make("alpha");
 
         run(shell, FAKE_GUEST_AGENT);
-        run(shell, StartupScript.render("skep", key));
+        run(shell, StartupScript.render("skep", key, USER_DATA));
 
         assertThat(run(shell, "cat /root/told")).contains(key.publicLine(), "guest-attributes/skep/host-key");
         String address = host.endpoint().orElseThrow().address();
         assertThat(run(List.of("ssh-keyscan", "-t", "ed25519", address), ""))
                 .contains(key.publicLine().split(" ", -1)[1]);
-        assertThat(run(shell, StartupScript.render("skep", key)))
+        assertThat(run(shell, StartupScript.render("skep", key, USER_DATA)))
                 .as("a second boot")
                 .isEmpty();
+        assertThat(run(shell, "cat /root/ran")).as("user_data runs once").isEqualTo("ü €\n");
+        assertThat(run(shell, "cat /root/told")).containsPattern("--data 3 \\S+/skep/user-data-exit-code");
     }
 }
