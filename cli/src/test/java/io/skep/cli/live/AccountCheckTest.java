@@ -1,0 +1,80 @@
+package io.skep.cli.live;
+
+import java.nio.file.Path;
+import io.skep.cli.Main;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import java.io.IOException;
+import io.skep.drivers.digitalocean.FakeDigitalOcean;
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AfterEach;
+
+/** Plans against a mock of DigitalOcean. skep runs in a separate process because drivers read the environment. */
+class AccountCheckTest {
+
+    @TempDir
+    private Path directory;
+
+    private FakeDigitalOcean cloud;
+
+    private record Result(int exit, String output) {}
+
+    @BeforeEach
+    void start() throws IOException {
+        cloud = new FakeDigitalOcean();
+    }
+
+    @AfterEach
+    void stop() {
+        cloud.close();
+    }
+
+    @Test
+    void a_plan_names_the_account_that_would_be_billed() throws Exception {
+        Result plan = run("fra1", "plan");
+
+        assertThat(plan.exit()).as(plan.output()).isZero();
+        assertThat(plan.output()).containsOnlyOnce("5 new hosts will be billed to ").doesNotContain(FakeDigitalOcean.TOKEN);
+        assertThat(cloud.objects()).isZero();
+    }
+
+    @Test
+    void a_wrong_region_stops_an_apply_before_anything_is_created() throws Exception {
+        Result apply = run("fra2", "apply", "-auto-approve");
+
+        assertThat(apply.exit()).as(apply.output()).isEqualTo(8);
+        assertThat(apply.output())
+                .containsOnlyOnce("Error: Cannot create hosts node-0, node-1, node-2 and 2 more")
+                .contains("fra1", "-skip-preflight");
+        assertThat(cloud.objects()).isZero();
+    }
+
+    private Result run(String region, String... args) throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("main.hcl"), """
+                host "node" {
+                  count = 5
+                  name  = "node-${count.index}"
+                  driver "digitalocean" {
+                    region   = "%s"
+                    ssh_from = ["198.51.100.7/32"]
+                  }
+                }
+                """.formatted(region));
+        ProcessBuilder skep = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "-chdir=" + directory);
+        skep.command().addAll(List.of(args));
+        skep.environment().putAll(cloud.environment());
+        Process process = skep.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.waitFor(), output);
+    }
+}
