@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /** Runs one read for each item of a list, at the same time, so that their round trips overlap. */
 public final class FanOut {
@@ -22,7 +23,7 @@ public final class FanOut {
     }
 
     /** Returns the results in the items' order. If reads fail, throws the failure of the first such item. */
-    @SuppressWarnings("unchecked") // a read can throw no other checked exception
+    
     public static <T, R, E extends Exception> List<R> map(List<T> items, Read<T, R, E> read)
             throws E, InterruptedException {
         try (ExecutorService executor =
@@ -34,12 +35,53 @@ public final class FanOut {
             }
             return results;
         } catch (ExecutionException e) {
-            switch (Objects.requireNonNullElse(e.getCause(), e)) {
-                case InterruptedException cause -> throw cause;
-                case RuntimeException cause -> throw cause;
-                case Error cause -> throw cause;
-                case Throwable cause -> throw (E) cause;
+            throw FanOut.<E>causeOf(e);
+        }
+    }
+
+    /** A read that runs in the background. Closing it interrupts a read that has not finished. */
+    public static final class Pending<R> implements AutoCloseable {
+
+        private final FutureTask<R> task;
+
+        private Pending(FutureTask<R> task) {
+            this.task = task;
+        }
+
+        /** Waits for the result, or throws the read's failure. */
+        public R get() throws InterruptedException {
+            try {
+                return task.get();
+            } catch (ExecutionException e) {
+                throw FanOut.<RuntimeException>causeOf(e);
             }
         }
+
+        @Override
+        public void close() {
+            task.cancel(true);
+        }
+    }
+
+    /** A read that reports an unreachable host in its result. */
+    public interface Query<R> {
+        R get() throws InterruptedException;
+    }
+
+    /** Starts a read, so that the caller can do another in the meantime. */
+    public static <R> Pending<R> start(Query<R> query) {
+        FutureTask<R> task = new FutureTask<>(query::get);
+        Thread.startVirtualThread(task);
+        return new Pending<>(task);
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // a read can throw no other checked exception
+    private static <E extends Exception> E causeOf(ExecutionException failure) throws InterruptedException {
+        return switch (Objects.requireNonNullElse(failure.getCause(), failure)) {
+            case InterruptedException cause -> throw cause;
+            case RuntimeException cause -> throw cause;
+            case Error cause -> throw cause;
+            case Throwable cause -> (E) cause;
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.status;
 
+import java.util.stream.Collectors;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
@@ -120,12 +121,12 @@ public final class SwarmStatusReader {
     private static List<ServiceStatus> serviceStatuses(
             ReadContext context, List<ObjectNode> services, List<ObjectNode> tasks) {
         List<ServiceStatus> statuses = new ArrayList<>();
+        Map<String, List<ObjectNode>> tasksByService =
+                tasks.stream().collect(Collectors.groupingBy(task -> task.path("ServiceID").asString("")));
         for (ObjectNode service : services) {
             JsonNode spec = service.path("Spec");
             String id = service.path("ID").asString("");
-            List<ObjectNode> serviceTasks = tasks.stream()
-                    .filter(task -> task.path("ServiceID").asString("").equals(id))
-                    .toList();
+            List<ObjectNode> serviceTasks = tasksByService.getOrDefault(id, List.of());
             statuses.add(new ServiceStatus(
                     spec.path("Name").asString(""),
                     ServiceType.isManaged(context, service),

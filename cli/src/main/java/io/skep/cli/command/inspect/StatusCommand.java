@@ -1,5 +1,6 @@
 package io.skep.cli.command.inspect;
 
+import io.skep.plans.concurrent.FanOut;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.session.CommandSession;
@@ -63,13 +64,18 @@ public final class StatusCommand implements Callable<Integer> {
                 .run(state.get());
         Optional<SwarmStatus> swarm = Optional.empty();
         Optional<String> swarmError = Optional.empty();
-        try {
-            swarm = SwarmStatusReader.read(refresh.context());
-        } catch (RemoteException e) {
-            swarmError = Optional.of(String.valueOf(e.getMessage()));
+        List<LegacyStatus> legacy;
+        List<Finding> networking;
+        try (var legacyRead = FanOut.start(() -> LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh)));
+                var networkingRead = FanOut.start(new ClusterHealth(state.get(), refresh.context())::checkNetworking)) {
+            try {
+                swarm = SwarmStatusReader.read(refresh.context());
+            } catch (RemoteException e) {
+                swarmError = Optional.of(String.valueOf(e.getMessage()));
+            }
+            legacy = legacyRead.get();
+            networking = networkingRead.get();
         }
-        List<LegacyStatus> legacy = LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh));
-        List<Finding> networking = new ClusterHealth(state.get(), refresh.context()).checkNetworking();
         Instant now = session.skep().context().clock().now();
         StatusView status = new StatusView(state.get(), refresh, now, networking);
         String text = status.render(swarm, swarmError, new LegacySwarmView(legacy));
