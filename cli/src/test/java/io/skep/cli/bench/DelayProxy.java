@@ -1,14 +1,14 @@
 package io.skep.cli.bench;
 
-import java.util.Arrays;
-import java.time.Duration;
-import java.util.List;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -22,7 +22,8 @@ final class DelayProxy {
 
     /** Takes the round-trip time in milliseconds and the hosts. Prints their ports on one line, and runs until killed. */
     public static void main(String[] args) throws IOException {
-        long delayNanos = Duration.ofMillis(Long.parseLong(args[0])).dividedBy(2).toNanos();
+        long delayNanos =
+                Duration.ofMillis(Long.parseLong(args[0])).dividedBy(2).toNanos();
         List<String> ports = new ArrayList<>();
         for (String host : List.of(args).subList(1, args.length)) {
             ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());

@@ -1,17 +1,18 @@
 package io.skep.cli.live;
 
-import java.nio.file.Path;
-import io.skep.cli.Main;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import io.skep.drivers.digitalocean.FakeDigitalOcean;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.drivers.digitalocean.FakeDigitalOcean;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plans against a mock of DigitalOcean. skep runs in a separate process because drivers read the environment. */
 class AccountCheckTest {
@@ -38,7 +39,9 @@ class AccountCheckTest {
         Result plan = run("fra1", "plan");
 
         assertThat(plan.exit()).as(plan.output()).isZero();
-        assertThat(plan.output()).containsOnlyOnce("5 new hosts will be billed to ").doesNotContain(FakeDigitalOcean.TOKEN);
+        assertThat(plan.output())
+                .containsOnlyOnce("5 new hosts will be billed to ")
+                .doesNotContain(FakeDigitalOcean.TOKEN);
         assertThat(cloud.objects()).isZero();
     }
 

@@ -1,25 +1,26 @@
 package io.skep.cli.live;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Map;
-import io.skep.plans.remote.RemoteException;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import io.skep.drivers.digitalocean.FakeDigitalOcean;
-import io.skep.drivers.digitalocean.DigitalOceanDriver;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.drivers.digitalocean.DigitalOceanDriver;
+import io.skep.drivers.digitalocean.FakeDigitalOcean;
+import io.skep.plans.remote.RemoteException;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the program behind {@code ./dev live} against a mock of DigitalOcean. */
 class LiveRunTest {
@@ -53,7 +54,9 @@ class LiveRunTest {
     void creates_nothing_without_approval(String answer) throws Exception {
         assertThat(run(answer, (_, _) -> {})).isFalse();
 
-        assertThat(out.toString()).contains("will be billed to", "Nothing was created").doesNotContain("ok:");
+        assertThat(out.toString())
+                .contains("will be billed to", "Nothing was created")
+                .doesNotContain("ok:");
         assertThat(cloud.objects()).isZero();
     }
 
@@ -61,7 +64,9 @@ class LiveRunTest {
     void runs_the_contract_and_leaves_the_account_empty() throws Exception {
         List<Integer> objectsAtLogin = new ArrayList<>();
 
-        assertThat(run("yes\n", (_, _) -> objectsAtLogin.add(cloud.objects()))).as(out.toString()).isTrue();
+        assertThat(run("yes\n", (_, _) -> objectsAtLogin.add(cloud.objects())))
+                .as(out.toString())
+                .isTrue();
 
         assertThat(objectsAtLogin).hasSize(2).doesNotContain(0);
         assertThat(cloud.objects()).isZero();
@@ -71,7 +76,8 @@ class LiveRunTest {
     void cleans_up_after_a_failure() throws Exception {
         assertThat(run("yes\n", (_, _) -> {
                     throw new RemoteException("permission denied", false);
-                })).isFalse();
+                }))
+                .isFalse();
 
         assertThat(out.toString()).contains("FAILED: permission denied", "Nothing is left");
         assertThat(cloud.objects()).isZero();
@@ -81,7 +87,8 @@ class LiveRunTest {
     void cleans_up_after_an_interrupt() throws Exception {
         assertThat(run("yes\n", (_, _) -> {
                     throw new InterruptedException();
-                })).isFalse();
+                }))
+                .isFalse();
 
         assertThat(out.toString()).contains("Interrupted", "Nothing is left");
         assertThat(cloud.objects()).isZero();

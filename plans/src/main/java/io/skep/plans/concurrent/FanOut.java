@@ -23,7 +23,6 @@ public final class FanOut {
     }
 
     /** Returns the results in the items' order. If reads fail, throws the failure of the first such item. */
-    
     public static <T, R, E extends Exception> List<R> map(List<T> items, Read<T, R, E> read)
             throws E, InterruptedException {
         try (ExecutorService executor =

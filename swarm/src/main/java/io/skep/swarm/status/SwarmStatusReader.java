@@ -1,6 +1,5 @@
 package io.skep.swarm.status;
 
-import java.util.stream.Collectors;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -121,8 +121,8 @@ public final class SwarmStatusReader {
     private static List<ServiceStatus> serviceStatuses(
             ReadContext context, List<ObjectNode> services, List<ObjectNode> tasks) {
         List<ServiceStatus> statuses = new ArrayList<>();
-        Map<String, List<ObjectNode>> tasksByService =
-                tasks.stream().collect(Collectors.groupingBy(task -> task.path("ServiceID").asString("")));
+        Map<String, List<ObjectNode>> tasksByService = tasks.stream()
+                .collect(Collectors.groupingBy(task -> task.path("ServiceID").asString("")));
         for (ObjectNode service : services) {
             JsonNode spec = service.path("Spec");
             String id = service.path("ID").asString("");

@@ -1,6 +1,5 @@
 package io.skep.cli.command.inspect;
 
-import io.skep.plans.concurrent.FanOut;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.session.CommandSession;
@@ -10,6 +9,7 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.LegacySwarmView;
 import io.skep.cli.view.StatusJson;
 import io.skep.cli.view.StatusView;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
@@ -66,7 +66,8 @@ public final class StatusCommand implements Callable<Integer> {
         Optional<String> swarmError = Optional.empty();
         List<LegacyStatus> legacy;
         List<Finding> networking;
-        try (var legacyRead = FanOut.start(() -> LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh)));
+        try (var legacyRead = FanOut.start(
+                        () -> LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh)));
                 var networkingRead = FanOut.start(new ClusterHealth(state.get(), refresh.context())::checkNetworking)) {
             try {
                 swarm = SwarmStatusReader.read(refresh.context());
