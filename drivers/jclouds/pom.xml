@@ -54,8 +54,17 @@
       <artifactId>azurecompute-arm</artifactId>
       <version>${jclouds.version}</version>
     </dependency>
-    <!-- Found by jclouds itself when it runs. -->
-    <!-- The one that jclouds itself was made with. -->
+    <dependency>
+      <groupId>org.apache.jclouds.api</groupId>
+      <artifactId>openstack-keystone</artifactId>
+      <version>${jclouds.version}</version>
+    </dependency>
+    <!-- The versions of Guice and Guava that jclouds itself was built with. -->
+    <dependency>
+      <groupId>com.google.inject</groupId>
+      <artifactId>guice</artifactId>
+      <version>7.0.0</version>
+    </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>

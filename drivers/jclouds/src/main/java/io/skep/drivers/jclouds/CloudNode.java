@@ -28,6 +28,10 @@ record CloudNode(
         FAILED
     }
 
+    boolean isSettled() {
+        return state == NodeStatus.RUNNING || state == NodeStatus.FAILED;
+    }
+
     @Override
     public String get(String key) {
         return metadata.getOrDefault(key, "");

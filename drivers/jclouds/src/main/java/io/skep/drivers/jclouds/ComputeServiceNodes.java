@@ -1,51 +1,64 @@
 package io.skep.drivers.jclouds;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.jclouds.Constants;
 import org.jclouds.ContextBuilder;
+import org.jclouds.cloudstack.CloudStackApi;
+import org.jclouds.cloudstack.compute.options.CloudStackTemplateOptions;
 import org.jclouds.compute.ComputeService;
 import org.jclouds.compute.ComputeServiceContext;
 import org.jclouds.compute.RunNodesException;
-import org.jclouds.compute.domain.ComputeMetadata;
+import org.jclouds.compute.config.ComputeServiceProperties;
 import org.jclouds.compute.domain.NodeMetadata;
-import org.jclouds.compute.domain.TemplateBuilder;
+import org.jclouds.compute.domain.Template;
 import org.jclouds.compute.options.TemplateOptions;
+import org.jclouds.concurrent.config.ExecutorServiceModule;
 import org.jclouds.logging.jdk.config.JDKLoggingModule;
-import org.jclouds.openstack.nova.v2_0.NovaApi;
-import org.jclouds.openstack.nova.v2_0.compute.options.NovaTemplateOptions;
-import org.jclouds.openstack.nova.v2_0.domain.Server;
-import org.jclouds.openstack.nova.v2_0.domain.regionscoped.RegionAndId;
-import org.jclouds.openstack.nova.v2_0.features.ServerApi;
 
 /** Implements {@link NodeService} with jclouds' provider-independent {@link ComputeService}. */
-record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, UserDataOption userDataOption)
+record ComputeServiceNodes(
+        JcloudsProvider provider, ComputeService service, UserDataOption userDataOption, JcloudsPacing pacing)
         implements NodeService {
 
     /** Creates a client for a cloud with the credentials in the environment. No request is sent yet. */
-    static NodeService open(JcloudsProvider provider, Optional<String> endpoint, Map<String, String> environment) {
+    static ComputeServiceNodes open(
+            JcloudsProvider provider,
+            Optional<String> endpoint,
+            Map<String, String> environment,
+            JcloudsPacing pacing) {
         JcloudsLogging.disableLogging();
         Properties properties = provider.properties(environment);
         // After a gateway error, jclouds would repeat the create request and get a second machine.
         properties.setProperty(Constants.PROPERTY_MAX_RETRIES, "0");
+        // By default, jclouds polls up to 20 times a second and waits only 30 seconds for a deletion.
+        properties.setProperty(ComputeServiceProperties.POLL_INITIAL_PERIOD, "2000");
+        properties.setProperty(ComputeServiceProperties.POLL_MAX_PERIOD, "15000");
+        properties.setProperty(ComputeServiceProperties.TIMEOUT_NODE_TERMINATED, "600000");
         ContextBuilder builder = ContextBuilder.newBuilder(provider.id())
                 .credentials(provider.identity(environment), provider.credential(environment))
-                .modules(List.of(new JDKLoggingModule()))
+                .modules(List.of(
+                        new JDKLoggingModule(),
+                        JcloudsRetryHandler.module(pacing),
+                        // Requests stay on the calling thread, which reports their waits and can be interrupted.
+                        new ExecutorServiceModule(MoreExecutors.newDirectExecutorService())))
                 .overrides(properties);
         endpoint.or(() -> provider.endpoint(environment)).ifPresent(builder::endpoint);
         return new ComputeServiceNodes(
-                provider, builder.buildView(ComputeServiceContext.class).getComputeService(), UserDataOption.DEFAULT);
+                provider,
+                builder.buildView(ComputeServiceContext.class).getComputeService(),
+                UserDataOption.DEFAULT,
+                pacing);
     }
 
     @Override
-    public List<CloudNode> list() throws RemoteException {
+    public List<CloudNode> list() throws RemoteException, InterruptedException {
+        pacing.awaitResume();
         try {
             List<CloudNode> nodes = service.listNodesDetailsMatching(node -> true).stream()
                     .filter(node -> node.getStatus() != NodeMetadata.Status.TERMINATED)
@@ -81,66 +94,83 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
     }
 
     @Override
-    public void create(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
-            throws RemoteException {
+    public List<String> check(JcloudsSettings settings) throws RemoteException, InterruptedException {
+        pacing.awaitResume();
         try {
-            TemplateOptions options = service.templateOptions()
-                    .nodeNames(List.of(name))
-                    .userMetadata(metadata)
-                    // No ports: jclouds would open them to the whole internet.
-                    .inboundPorts();
-            if (!settings.texts("security_groups").isEmpty()) {
-                options.securityGroups(settings.texts("security_groups"));
+            // This request tests the credentials, even if no setting is known yet.
+            service.listHardwareProfiles();
+            TemplateLookup lookup = new TemplateLookup(service, settings);
+            if (settings.text("image").isEmpty()) {
+                lookup.checkRegionAndHardware();
+                return List.of();
             }
-            if (!settings.texts("networks").isEmpty()) {
-                options.networks(settings.texts("networks"));
+            return configureNetworking(lookup.resolve(options(settings)));
+        } catch (UserError e) {
+            throw e;
+        } catch (RuntimeException e) {
+            RemoteException failure = JcloudsErrors.translate(provider, "check the account", e);
+            if (JcloudsErrors.isDenied(e)) {
+                throw new UserError(failure.getMessage() + ". Check " + provider.credentialVariables() + ".");
             }
-            userDataOption.setUserData(options, userData);
-            service.createNodesInGroup(
-                    "skep", 1, template(settings).options(options).build());
-        } catch (RunNodesException | RuntimeException e) {
-            if (e instanceof UserError userError) {
-                throw userError;
-            }
-            throw JcloudsErrors.translate(provider, "create machine " + name, e);
+            throw failure;
         }
-    }
-
-    private TemplateBuilder template(JcloudsSettings settings) {
-        TemplateBuilder template = service.templateBuilder();
-        settings.text("region").ifPresent(template::locationId);
-        String image = settings.text("image").orElse("");
-        template.fromImage(select("image", image, service.listImages()));
-        Optional<String> hardware = settings.text("hardware");
-        if (hardware.isPresent()) {
-            template.fromHardware(select("hardware", hardware.get(), service.listHardwareProfiles()));
-        } else {
-            template.smallest().minCores(settings.cpus()).minRam(settings.memoryInMegabytes());
-        }
-        return template;
-    }
-
-    /**
-     * Returns the candidate that matches the given ID, name or name pattern. If several match, returns the one whose
-     * name sorts last.
-     */
-    private static <T extends ComputeMetadata> T select(String kind, String selector, Set<T> candidates) {
-        Pattern pattern = Pattern.compile("\\Q" + selector.replace("*", "\\E.*\\Q") + "\\E");
-        return candidates.stream()
-                .filter(candidate -> selector.equals(candidate.getId())
-                        || selector.equals(candidate.getProviderId())
-                        || (candidate.getName() != null
-                                && pattern.matcher(candidate.getName()).matches()))
-                .max(Comparator.comparing(
-                        candidate -> Optional.ofNullable(candidate.getName()).orElse("")))
-                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + selector
-                        + "\". Check the " + kind + " setting."));
     }
 
     @Override
-    public void start(String id) throws RemoteException {
+    public void create(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
+            throws RemoteException, InterruptedException {
+        pacing.awaitResume();
         try {
-            if (!startIfShutOffOnNova(id)) {
+            TemplateOptions options = options(settings).nodeNames(List.of(name)).userMetadata(metadata);
+            userDataOption.setUserData(options, userData);
+            Template template = new TemplateLookup(service, settings).resolve(options);
+            configureNetworking(template);
+            Optional<JcloudsNovaCalls> nova = JcloudsNovaCalls.of(service);
+            if (nova.isPresent()) {
+                nova.get().create(name, template);
+            } else {
+                service.createNodesInGroup("skep", 1, template);
+            }
+        } catch (UserError e) {
+            throw e;
+        } catch (RunNodesException | RuntimeException e) {
+            throw JcloudsErrors.shortage(settings, e)
+                    .orElseGet(() -> JcloudsErrors.translate(provider, "create machine " + name, e));
+        }
+    }
+
+    private TemplateOptions options(JcloudsSettings settings) {
+        return service.templateOptions()
+                .securityGroups(settings.texts("security_groups"))
+                .networks(settings.texts("networks"))
+                // No ports: jclouds would open them to the whole internet.
+                .inboundPorts();
+    }
+
+    /** Completes the template's options, and returns warnings. */
+    private List<String> configureNetworking(Template template) {
+        return template.getOptions() instanceof CloudStackTemplateOptions options
+                ? new CloudStackNetworking(service.getContext().unwrapApi(CloudStackApi.class))
+                        .configure(options, template.getLocation().getId())
+                : List.of();
+    }
+
+    @Override
+    public Optional<String> fault(String id) throws RemoteException, InterruptedException {
+        pacing.awaitResume();
+        try {
+            return JcloudsNovaCalls.of(service).flatMap(nova -> nova.fault(id));
+        } catch (RuntimeException e) {
+            throw JcloudsErrors.translate(provider, "read machine " + id, e);
+        }
+    }
+
+    @Override
+    public void start(String id) throws RemoteException, InterruptedException {
+        pacing.awaitResume();
+        try {
+            Optional<JcloudsNovaCalls> nova = JcloudsNovaCalls.of(service);
+            if (nova.isEmpty() || !nova.get().startIfShutOff(id)) {
                 service.resumeNode(id);
             }
         } catch (RuntimeException e) {
@@ -148,26 +178,9 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
         }
     }
 
-    /**
-     * Starts the server if it is a Nova server that is shut off, and returns whether it did. jclouds treats such a
-     * server as suspended, but Nova refuses to resume it.
-     */
-    private boolean startIfShutOffOnNova(String id) {
-        if (!(service.templateOptions() instanceof NovaTemplateOptions)) {
-            return false;
-        }
-        RegionAndId serverId = RegionAndId.fromSlashEncoded(id);
-        ServerApi servers = service.getContext().unwrapApi(NovaApi.class).getServerApi(serverId.getRegion());
-        Server current = servers.get(serverId.getId());
-        if (current == null || current.getStatus() != Server.Status.SHUTOFF) {
-            return false;
-        }
-        servers.start(serverId.getId());
-        return true;
-    }
-
     @Override
-    public void destroy(String id) throws RemoteException {
+    public void destroy(String id) throws RemoteException, InterruptedException {
+        pacing.awaitResume();
         try {
             service.destroyNode(id);
         } catch (RuntimeException e) {

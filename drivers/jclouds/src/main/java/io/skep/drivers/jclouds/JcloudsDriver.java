@@ -1,25 +1,33 @@
 package io.skep.drivers.jclouds;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 
 /**
  * Provisions hosts on the clouds listed in {@link JcloudsProvider}. No jclouds class is loaded until a cloud is first
  * queried.
  */
 public final class JcloudsDriver implements Driver {
+
+    /** Creates the client of one cloud. */
+    interface NodeServiceFactory {
+        NodeService open(JcloudsProvider provider, Optional<String> endpoint, JcloudsPacing pacing);
+    }
 
     private record CloudKey(JcloudsProvider provider, Optional<String> endpoint) {
         /** Returns the name of this cloud's SSH key, which is safe to use as a file name. */
@@ -29,7 +37,9 @@ public final class JcloudsDriver implements Driver {
     }
 
     private final Map<String, String> environment;
-    private final BiFunction<JcloudsProvider, Optional<String>, NodeService> nodeServiceFactory;
+    private final NodeServiceFactory nodeServiceFactory;
+    private final InstantSource clock;
+    private final RetryPolicy.Sleeper sleeper;
     private final Map<CloudKey, JcloudsHosts> hostsByCloud = new ConcurrentHashMap<>();
 
     /** Creates a driver that uses the credentials in the process environment. */
@@ -38,13 +48,21 @@ public final class JcloudsDriver implements Driver {
     }
 
     JcloudsDriver(Map<String, String> environment) {
-        this(environment, (provider, endpoint) -> ComputeServiceNodes.open(provider, endpoint, environment));
+        this(
+                environment,
+                InstantSource.system(),
+                Thread::sleep,
+                (provider, endpoint, pacing) -> ComputeServiceNodes.open(provider, endpoint, environment, pacing));
     }
 
     JcloudsDriver(
             Map<String, String> environment,
-            BiFunction<JcloudsProvider, Optional<String>, NodeService> nodeServiceFactory) {
+            InstantSource clock,
+            RetryPolicy.Sleeper sleeper,
+            NodeServiceFactory nodeServiceFactory) {
         this.environment = environment;
+        this.clock = clock;
+        this.sleeper = sleeper;
         this.nodeServiceFactory = nodeServiceFactory;
     }
 
@@ -70,7 +88,7 @@ public final class JcloudsDriver implements Driver {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return hosts(site).find(site, tag);
+        return JcloudsPacing.reportingTo(site::say, () -> hosts(site).find(site, tag));
     }
 
     /** Queries every cloud for which the environment has credentials. */
@@ -80,7 +98,10 @@ public final class JcloudsDriver implements Driver {
         for (JcloudsProvider provider : JcloudsProvider.values()) {
             if (provider.hasCredentials(environment)) {
                 try {
-                    hosts.addAll(hosts(new CloudKey(provider, Optional.empty())).listHosts(site));
+                    hosts.addAll(JcloudsPacing.reportingTo(
+                            site::say,
+                            () -> hosts(new CloudKey(provider, Optional.empty()))
+                                    .listHosts(site)));
                 } catch (RemoteException e) {
                     site.say(String.valueOf(e.getMessage()));
                 }
@@ -90,13 +111,30 @@ public final class JcloudsDriver implements Driver {
     }
 
     @Override
+    public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
+        JcloudsSettings settings = new JcloudsSettings(site.settings());
+        if (settings.text("provider").isEmpty()) {
+            throw new DriverUnavailableException("The provider is not known until apply.");
+        }
+        JcloudsProvider provider = settings.provider();
+        provider.checkAvailable(environment, settings.text("endpoint"));
+        List<String> warnings =
+                JcloudsPacing.reportingTo(site::say, () -> hosts(site).nodes().check(settings));
+        return Optional.of(
+                new CloudAccount(provider.describeAccount(environment, settings.text("endpoint")), warnings));
+    }
+
+    @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return hosts(site).create(site, tag);
+        return JcloudsPacing.reportingTo(site::say, () -> hosts(site).create(site, tag));
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        hosts(site).destroy(site, tag);
+        JcloudsPacing.reportingTo(site::say, () -> {
+            hosts(site).destroy(site, tag);
+            return tag;
+        });
     }
 
     private JcloudsHosts hosts(Site site) {
@@ -105,8 +143,10 @@ public final class JcloudsDriver implements Driver {
     }
 
     private JcloudsHosts hosts(CloudKey cloud) {
-        return hostsByCloud.computeIfAbsent(
-                cloud,
-                key -> new JcloudsHosts(nodeServiceFactory.apply(key.provider(), key.endpoint()), key.keyName()));
+        return hostsByCloud.computeIfAbsent(cloud, key -> {
+            JcloudsPacing pacing = new JcloudsPacing(clock, sleeper);
+            return new JcloudsHosts(
+                    nodeServiceFactory.open(key.provider(), key.endpoint(), pacing), pacing, key.keyName());
+        });
     }
 }

@@ -14,6 +14,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -32,10 +33,12 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * @param keyLock creating a machine holds the read lock. Deleting the key takes the write lock, because a machine that is
  *     not listed yet may already have been given the key.
  */
-record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
+record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, ReadWriteLock keyLock) {
+    /** How many listings may omit a new machine before it counts as not created. */
+    private static final int MAX_LAGGING_READS = 6;
 
-    JcloudsHosts(NodeService nodes, String keyName) {
-        this(nodes, keyName, new ReentrantReadWriteLock());
+    JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName) {
+        this(nodes, pacing, keyName, new ReentrantReadWriteLock());
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -69,17 +72,18 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
                     + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with"
                     + " `skep apply -replace='" + tag.address() + "'`.");
         }
-        if (node.state() == CloudNode.NodeStatus.FAILED) {
+        if (node.state() == CloudNode.NodeStatus.STOPPED) {
+            nodes.start(node.id());
+        }
+        CloudNode settled = awaitSettled(tag).stream().findFirst().orElseThrow(() -> notListed(tag));
+        if (settled.state() == CloudNode.NodeStatus.FAILED) {
             throw new RemoteException(
-                    "Machine " + node.id() + " of host " + tag.name()
+                    "Machine " + settled.id() + " of host " + tag.name()
                             + " has failed. Inspect it in the cloud's console, or replace it with `skep apply -replace='"
                             + tag.address() + "'`.",
                     false);
         }
-        if (node.state() == CloudNode.NodeStatus.STOPPED) {
-            nodes.start(node.id());
-        }
-        return toFound(site, requireRunning(tag));
+        return toFound(site, settled);
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -114,27 +118,55 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock keyLock) {
         metadata.put(HostLabels.HOST_KEY, hostKey.publicLine());
         CloudInit cloudInit = new CloudInit(
                 tag.name(), settings.user(), hostKey, loginKey(site).ensure());
-        String userData = settings.text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
+        RemoteException failure = notListed(tag);
         try {
-            nodes.create(HostLabels.machineName(tag), metadata, userData, settings);
+            nodes.create(HostLabels.machineName(tag), metadata, settings.userData(cloudInit), settings);
         } catch (RemoteException e) {
             // The machine may have been created even though the response was lost.
-            if (!e.open() || findMachines(tag).isEmpty()) {
+            if (!e.open()) {
                 throw e;
             }
+            failure = e;
         }
-        return requireRunning(tag);
+        List<CloudNode> machines = awaitSettled(tag);
+        if (machines.isEmpty()) {
+            throw failure;
+        }
+        // None of these was listed before, so none is in use. An earlier attempt's machine may have appeared late.
+        for (CloudNode duplicate : machines.subList(1, machines.size())) {
+            nodes.destroy(duplicate.id());
+        }
+        CloudNode node = machines.getFirst();
+        if (node.state() == CloudNode.NodeStatus.FAILED) {
+            String fault = nodes.fault(node.id()).orElse("no reason given");
+            nodes.destroy(node.id());
+            throw JcloudsErrors.shortage(settings, fault)
+                    .orElseGet(() -> new RemoteException(
+                            "The machine of host " + tag.name() + " failed to start and was deleted: "
+                                    + JcloudsErrors.abbreviate(fault),
+                            false));
+        }
+        return node;
     }
 
-    private CloudNode requireRunning(HostTag tag) throws RemoteException, InterruptedException {
-        List<CloudNode> existing = findMachines(tag);
-        if (existing.isEmpty() || existing.getFirst().state() != CloudNode.NodeStatus.RUNNING) {
-            throw new RemoteException(
-                    "The machine of host " + tag.name()
-                            + " is not running yet. Run `skep apply` again to continue waiting.",
-                    true);
-        }
-        return existing.getFirst();
+    /** Returns the host's machines once the first is running or has failed, or none if the cloud does not list any. */
+    private List<CloudNode> awaitSettled(HostTag tag) throws RemoteException, InterruptedException {
+        Backoff backoff = pacing.startPolling();
+        do {
+            List<CloudNode> machines = findMachines(tag);
+            if (machines.isEmpty()
+                    ? backoff.attempt() > MAX_LAGGING_READS
+                    : machines.getFirst().isSettled()) {
+                return machines;
+            }
+        } while (backoff.awaitNext());
+        throw RemoteException.stillOpen("The machine of host " + tag.name()
+                + " is not running yet. Run `skep apply` again to continue waiting.");
+    }
+
+    private static RemoteException notListed(HostTag tag) {
+        return new RemoteException(
+                "The cloud does not list the machine of host " + tag.name() + ". Run `skep apply` again.", true);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.skep.drivers.jclouds;
 
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,6 +70,39 @@ enum JcloudsProvider {
         variables.removeIf(variable -> variable.isEmpty() || variable.equals("OS_PROJECT_DOMAIN_NAME"));
         return variables.stream()
                 .noneMatch(variable -> environment.getOrDefault(variable, "").isBlank());
+    }
+
+    /** Throws if no credentials are set at all, or if no endpoint is known. */
+    void checkAvailable(Map<String, String> environment, Optional<String> endpoint) throws DriverUnavailableException {
+        if (environment.getOrDefault(identityVariable, "").isBlank()
+                && environment.getOrDefault(credentialVariable, "").isBlank()) {
+            throw new DriverUnavailableException(
+                    "No credentials are set for provider " + id + ". Set " + credentialVariables() + ".");
+        }
+        // An absent endpoint setting may only be unknown yet.
+        if (endpoint.isEmpty()
+                && !endpointVariable.isEmpty()
+                && environment.getOrDefault(endpointVariable, "").isBlank()) {
+            throw new DriverUnavailableException(
+                    endpointVariable + " is not set. Run `export " + endpointVariable + "=...`.");
+        }
+    }
+
+    String credentialVariables() {
+        return identityVariable + " and " + credentialVariable;
+    }
+
+    /** Names the account that the credentials belong to, without a secret. */
+    String describeAccount(Map<String, String> environment, Optional<String> endpoint) {
+        String location = endpoint.or(() -> endpoint(environment))
+                .map(url -> " at " + url)
+                .orElse("");
+        return switch (this) {
+            case AZURE -> "Azure subscription " + requireVariable(environment, "AZURE_SUBSCRIPTION_ID");
+            case CLOUDSTACK -> "the CloudStack account of " + identityVariable + location;
+            case OPENSTACK -> "OpenStack project " + requireVariable(environment, "OS_PROJECT_NAME") + location;
+            case RACKSPACE -> "the Rackspace account of user " + identity(environment);
+        };
     }
 
     String identity(Map<String, String> environment) {

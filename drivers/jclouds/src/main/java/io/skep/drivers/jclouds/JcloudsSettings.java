@@ -4,6 +4,7 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
+import io.skep.drivers.CloudInit;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -11,6 +12,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +87,17 @@ record JcloudsSettings(Entries values) {
                 .intValue();
     }
 
+    String describeSize() {
+        return text("hardware")
+                .orElseGet(() -> "machine with " + cpus() + (cpus() == 1 ? " CPU" : " CPUs")
+                        + (text("memory").isPresent() ? " and " + memoryInMegabytes() + " MiB" : ""));
+    }
+
+    /** Returns the complete user data: skep's own, and the host's. */
+    String userData(CloudInit cloudInit) {
+        return text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
+    }
+
     /**
      * Returns the non-secret settings that force replacement when they change. They are stored in the machine's
      * metadata so that a lost state can be recovered.
@@ -108,8 +121,14 @@ record JcloudsSettings(Entries values) {
     static List<String> validate(Entries settings) {
         boolean conflicting = !(settings.get("hardware") instanceof Value.Nothing)
                 && !(settings.get("cpus") instanceof Value.Nothing && settings.get("memory") instanceof Value.Nothing);
-        return conflicting
-                ? List.of("hardware already determines cpus and memory. Set either hardware, or cpus and memory.")
-                : List.of();
+        List<String> problems = new ArrayList<>();
+        if (conflicting) {
+            problems.add("hardware already determines cpus and memory. Set either hardware, or cpus and memory.");
+        }
+        JcloudsSettings typed = new JcloudsSettings(settings);
+        if (typed.text("provider").filter(JcloudsProvider.ids()::contains).isPresent()) {
+            problems.addAll(ProviderLimits.of(typed.provider()).problems(typed));
+        }
+        return problems;
     }
 }

@@ -4,6 +4,7 @@ import io.skep.drivers.contract.DriverContract.Killed;
 import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A {@link NodeService} that simulates a killed process after a given number of mutating calls. */
@@ -18,6 +19,16 @@ record CrashingNodeService(NodeService delegate, AtomicInteger remaining) implem
     @Override
     public List<CloudNode> list() throws RemoteException, InterruptedException {
         return delegate.list();
+    }
+
+    @Override
+    public List<String> check(JcloudsSettings settings) throws RemoteException, InterruptedException {
+        return delegate.check(settings);
+    }
+
+    @Override
+    public Optional<String> fault(String id) throws RemoteException, InterruptedException {
+        return delegate.fault(id);
     }
 
     @Override

@@ -2,12 +2,16 @@ package io.skep.drivers.jclouds;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.contract.MockCloud;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -23,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * jclouds reads them. Like the real Nova, it allows duplicate server names and resumes only suspended servers. Requests
  * are handled one at a time.
  */
-final class FakeNovaServer implements AutoCloseable {
+public final class FakeNovaServer implements MockCloud {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String TIMESTAMP = "2026-12-01T10:00:00Z";
     private static final Set<String> SERVER_FIELDS =
@@ -42,7 +47,8 @@ final class FakeNovaServer implements AutoCloseable {
 
     private static final String FLAVORS = """
             {"flavors": [{"id": "1", "name": "small", "vcpus": 1, "ram": 2048, "disk": 10, "links": []},
-                         {"id": "2", "name": "large", "vcpus": 4, "ram": 8192, "disk": 40, "links": []}]}
+                         {"id": "2", "name": "large", "vcpus": 4, "ram": 8192, "disk": 40, "links": []},
+                         {"id": "3", "name": "large-gpu", "vcpus": 4, "ram": 8192, "disk": 40, "links": []}]}
             """;
 
     private record Reply(int status, String body) {
@@ -64,15 +70,33 @@ final class FakeNovaServer implements AutoCloseable {
      */
     final Queue<Integer> lostResponses = new ConcurrentLinkedQueue<>();
 
+    /** The method and path of every request. */
+    final List<String> requestLines = new CopyOnWriteArrayList<>();
+
+    final FakeNovaFaults faults = new FakeNovaFaults();
+
+    private volatile Optional<Guests> guests = Optional.empty();
+    private final AtomicInteger tokenCounter = new AtomicInteger();
     private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger serverCounter = new AtomicInteger();
 
-    FakeNovaServer() throws IOException {
+    public FakeNovaServer() throws IOException {
         http.createContext("/", this::serve);
         http.start();
     }
 
-    Map<String, String> environment() {
+    @Override
+    public int objects() {
+        return servers.size();
+    }
+
+    @Override
+    public void runMachinesOn(Guests guests) {
+        this.guests = Optional.of(guests);
+    }
+
+    @Override
+    public Map<String, String> environment() {
         return Map.of(
                 "OS_AUTH_URL", url() + "/v3", "OS_USERNAME", "ada", "OS_PASSWORD", "s3cret", "OS_PROJECT_NAME", "bees");
     }
@@ -110,11 +134,15 @@ final class FakeNovaServer implements AutoCloseable {
         try (exchange) {
             String requestLine = exchange.getRequestMethod() + " "
                     + exchange.getRequestURI().getPath().replace("/v2.1", "");
-            Reply reply =
-                    handle(requestLine, JSON.readTree(exchange.getRequestBody().readAllBytes()));
+            requestLines.add(requestLine);
+            Reply reply = handleWithFaults(requestLine, exchange);
             if (reply.status() != 0) {
                 byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().add("X-Subject-Token", "token");
+                exchange.getResponseHeaders().add("X-Subject-Token", "token" + tokenCounter.get());
+                if (reply.status() == 429) {
+                    exchange.getResponseHeaders()
+                            .add("Retry-After", Long.toString(FakeNovaFaults.RETRY_AFTER.toSeconds()));
+                }
                 exchange.getResponseHeaders().add("Content-Type", "application/json");
                 exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
                 exchange.getResponseBody().write(body);
@@ -122,7 +150,47 @@ final class FakeNovaServer implements AutoCloseable {
         }
     }
 
-    private Reply handle(String requestLine, JsonNode body) {
+    private Reply handleWithFaults(String requestLine, HttpExchange exchange) throws IOException {
+        JsonNode body = JSON.readTree(exchange.getRequestBody().readAllBytes());
+        String marker =
+                Objects.toString(exchange.getRequestURI().getQuery(), "").replaceFirst(".*marker=", "");
+        if (faults.throttles()) {
+            return Reply.fault(429, "overLimit", "This request was rate-limited.");
+        }
+        if (requestLine.equals("POST /v3/auth/tokens")) {
+            return handle(requestLine, marker, body);
+        }
+        if (faults.expiresToken()) {
+            tokenCounter.incrementAndGet();
+        }
+        if (!("token" + tokenCounter.get()).equals(exchange.getRequestHeaders().getFirst("X-Auth-Token"))) {
+            return Reply.fault(401, "error", "The request you have made requires authentication.");
+        }
+        Reply reply = handle(requestLine, marker, body);
+        return !requestLine.startsWith("GET") && faults.dropsResponse() ? new Reply(0, "") : reply;
+    }
+
+    /** Like Nova, links to a next page whenever this one is full, so the last page is empty. */
+    private Reply list(String field, Iterable<? extends JsonNode> items, String marker) {
+        ObjectNode reply = JSON.createObjectNode();
+        ArrayNode page = reply.putArray(field);
+        for (JsonNode item : items) {
+            String id = item.path("id").asString();
+            if (id.compareTo(marker) > 0 && faults.shows(id)) {
+                page.add(item);
+                if (faults.paged) {
+                    reply.putArray(field + "_links")
+                            .addObject()
+                            .put("rel", "next")
+                            .put("href", url() + "/v2.1/" + field + "/detail?marker=" + id);
+                    break;
+                }
+            }
+        }
+        return new Reply(200, reply.toString());
+    }
+
+    private Reply handle(String requestLine, String marker, JsonNode body) {
         return switch (requestLine) {
             case "POST /v3/auth/tokens" ->
                 body.at("/auth/identity/password/user/password").asString("").equals("s3cret")
@@ -160,9 +228,9 @@ final class FakeNovaServer implements AutoCloseable {
                                 "",
                                 "rules",
                                 List.of())));
-            case "GET /images/detail" -> new Reply(200, IMAGES);
-            case "GET /flavors/detail" -> new Reply(200, FLAVORS);
-            case "GET /servers/detail" -> Reply.of(200, "servers", servers.values());
+            case "GET /images/detail" -> list("images", JSON.readTree(IMAGES).path("images"), marker);
+            case "GET /flavors/detail" -> list("flavors", JSON.readTree(FLAVORS).path("flavors"), marker);
+            case "GET /servers/detail" -> list("servers", servers.values(), marker);
             case "POST /servers" -> create(body.path("server"));
             default -> handleServerRequest(requestLine, body);
         };
@@ -172,24 +240,61 @@ final class FakeNovaServer implements AutoCloseable {
         if (!SERVER_FIELDS.containsAll(request.propertyNames())) {
             return Reply.fault(400, "badRequest", "Additional properties are not allowed: " + request.propertyNames());
         }
+        if (request.path("user_data").asString("").length() > 65535
+                || request.path("metadata")
+                        .valueStream()
+                        .anyMatch(value -> value.asString().length() > 255)) {
+            return Reply.fault(400, "badRequest", "Invalid input: too long");
+        }
+        if (faults.overQuota) {
+            return Reply.fault(
+                    403, "forbidden", "Quota exceeded for instances: Requested 1, but already used 10 of 10 instances");
+        }
         createRequests.add(request);
         ObjectNode server = add(request.path("name").asString()).set("metadata", request.path("metadata"));
+        faults.created(server.path("id").asString());
+        if (faults.outOfCapacity) {
+            server.put("status", "ERROR")
+                    .putObject("fault")
+                    .put("code", 500)
+                    .put("message", "No valid host was found. ");
+        } else {
+            guests.ifPresent(
+                    hosts -> boot(hosts, server, request.path("user_data").asString("")));
+        }
         Integer replacementStatus = lostResponses.poll();
         return replacementStatus == null
                 ? Reply.of(202, "server", Map.of("id", server.path("id"), "links", List.of()))
                 : new Reply(replacementStatus, "");
     }
 
+    private static void boot(Guests hosts, ObjectNode server, String userData) {
+        Guests.Addresses addresses =
+                hosts.boot(server.path("name").asString(), Base64.getDecoder().decode(userData));
+        ArrayNode network = server.put("guest", true).putObject("addresses").putArray("inner");
+        network.addObject()
+                .put("version", 4)
+                .put("addr", addresses.privateAddress())
+                .put("OS-EXT-IPS:type", "fixed");
+        network.addObject()
+                .put("version", 4)
+                .put("addr", addresses.publicAddress())
+                .put("OS-EXT-IPS:type", "floating");
+    }
+
     private Reply handleServerRequest(String requestLine, JsonNode body) {
         String id = requestLine.replaceFirst(".* /servers/([^/]+).*", "$1");
         ObjectNode server = servers.get(id);
-        if (server == null) {
+        if (server == null || (requestLine.startsWith("GET") && !faults.shows(id))) {
             return Reply.fault(404, "itemNotFound", id + " could not be found.");
         }
         return switch (requestLine.replace(id, "*")) {
             case "GET /servers/*" -> Reply.of(200, "server", server);
             case "DELETE /servers/*" -> {
                 servers.remove(id);
+                if (server.has("guest")) {
+                    guests.orElseThrow().remove(server.path("name").asString());
+                }
                 yield new Reply(204, "");
             }
             case "POST /servers/*/action" -> runAction(server, String.join("", body.propertyNames()));

@@ -17,6 +17,7 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -29,13 +30,16 @@ class JcloudsDriverTest extends DriverContract {
 
     @Override
     protected Driver driver() {
-        return new JcloudsDriver(Map.of(), (provider, endpoint) -> cloud.nodes());
+        return new JcloudsDriver(Map.of(), cloud.time, cloud.time, (_, _, _) -> cloud.nodes());
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
         return new JcloudsDriver(
-                Map.of(), (provider, endpoint) -> new CrashingNodeService(cloud.nodes(), new AtomicInteger(mutations)));
+                Map.of(),
+                cloud.time,
+                cloud.time,
+                (_, _, _) -> new CrashingNodeService(cloud.nodes(), new AtomicInteger(mutations)));
     }
 
     @Override
@@ -79,18 +83,22 @@ class JcloudsDriverTest extends DriverContract {
         Site site = sites().site(settings());
         ReentrantReadWriteLock keyLock = new ReentrantReadWriteLock();
         FutureTask<String> destroyTask = new FutureTask<>(() -> {
-            new JcloudsHosts(cloud.nodes(), "openstack-nova", keyLock).destroy(site, sites().tag("alpha"));
+            new JcloudsHosts(cloud.nodes(), cloud.pacing, "openstack-nova", keyLock)
+                    .destroy(site, sites().tag("alpha"));
             return "gone";
         });
-        NodeService slowNodes =
-                new ComputeServiceNodes(JcloudsProvider.OPENSTACK, cloud.service, (options, userData) -> {
+        NodeService slowNodes = new ComputeServiceNodes(
+                JcloudsProvider.OPENSTACK,
+                cloud.service,
+                (options, userData) -> {
                     Thread.ofPlatform().start(destroyTask);
                     while (!destroyTask.isDone() && !keyLock.hasQueuedThreads()) {
                         Thread.onSpinWait();
                     }
-                });
+                },
+                cloud.pacing);
 
-        new JcloudsHosts(slowNodes, "openstack-nova", keyLock).create(site, sites().tag("beta"));
+        new JcloudsHosts(slowNodes, cloud.pacing, "openstack-nova", keyLock).create(site, sites().tag("beta"));
 
         assertThat(destroyTask.get()).isEqualTo("gone");
         assertThat(driver().find(site, sites().tag("beta"))).map(Found::ready).contains(true);
@@ -102,6 +110,16 @@ class JcloudsDriverTest extends DriverContract {
         @Override
         public List<CloudNode> list() throws RemoteException {
             throw new RemoteException("CloudStack did not respond", true);
+        }
+
+        @Override
+        public List<String> check(JcloudsSettings settings) {
+            return List.of();
+        }
+
+        @Override
+        public Optional<String> fault(String id) {
+            return Optional.empty();
         }
 
         @Override
@@ -127,7 +145,9 @@ class JcloudsDriverTest extends DriverContract {
                 "OS_PROJECT_NAME", "n");
         Driver driver = new JcloudsDriver(
                 environment,
-                (provider, endpoint) ->
+                cloud.time,
+                cloud.time,
+                (provider, _, _) ->
                         provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new UnreachableNodeService());
         Site site = sites().site(settings());
         List<String> warnings = new ArrayList<>();

@@ -1,32 +1,45 @@
 package io.skep.drivers.jclouds;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.CloudAccount;
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.Site;
+import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.DriverContract;
 import io.skep.drivers.contract.ExampleRunner;
+import io.skep.drivers.contract.MockCloud;
+import io.skep.drivers.contract.SimulatedTime;
 import io.skep.drivers.support.HostLabels;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Runs the driver contract through jclouds' full OpenStack implementation, against a mock HTTP server. */
 class NovaTest extends DriverContract {
     private final FakeNovaServer nova = new FakeNovaServer();
-    private final NodeService nodes =
-            ComputeServiceNodes.open(JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment());
+    private final SimulatedTime time = nova.faults.time;
+    private final NodeService nodes = ComputeServiceNodes.open(
+            JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment(), new JcloudsPacing(time, time));
 
     NovaTest() throws IOException {}
 
@@ -37,17 +50,26 @@ class NovaTest extends DriverContract {
 
     @Override
     protected Driver driver() {
-        return new JcloudsDriver(Map.of(), (_, _) -> nodes);
+        return new JcloudsDriver(nova.environment(), time, time, (_, _, _) -> nodes);
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
-        return new JcloudsDriver(Map.of(), (_, _) -> new CrashingNodeService(nodes, new AtomicInteger(mutations)));
+        return new JcloudsDriver(
+                nova.environment(),
+                time,
+                time,
+                (_, _, _) -> new CrashingNodeService(nodes, new AtomicInteger(mutations)));
+    }
+
+    @Override
+    protected Optional<CloudFaults> faults() {
+        return Optional.of(nova.faults);
     }
 
     @Override
     protected int objects() {
-        return nova.servers.size();
+        return nova.objects();
     }
 
     @Override
@@ -106,6 +128,105 @@ class NovaTest extends DriverContract {
         nova.servers.values().forEach(server -> server.put("status", "SHUTOFF"));
 
         assertThat(create()).isEqualTo(host);
+    }
+
+    private Site siteWith(String setting, Value value) {
+        Map<String, Value> settings = new TreeMap<>(settings());
+        settings.put(setting, value);
+        return sites().site(settings);
+    }
+
+    @Test
+    void uses_the_named_hardware_and_not_one_of_the_same_size() throws Exception {
+        driver().create(siteWith("hardware", Values.text("large")), sites().tag("alpha"));
+        driver().create(siteWith("hardware", Values.text("large-gpu")), sites().tag("beta"));
+
+        assertThat(nova.createRequests)
+                .map(request -> request.path("flavorRef").asString())
+                .containsExactly("2", "3");
+    }
+
+    @Test
+    void removes_the_duplicate_of_a_server_that_was_listed_very_late() throws Exception {
+        nova.faults.lagReads(8);
+        nova.faults.loseResponseTo(1);
+        assertThatThrownBy(this::create).isInstanceOf(RemoteException.class).hasMessageContaining("did not respond");
+        nova.faults.lagReads(0);
+
+        assertThat(create().ready()).isTrue();
+        assertThat(nova.createRequests).hasSize(2);
+        assertThat(objects()).isOne();
+    }
+
+    @Test
+    void names_the_project_without_writing() throws Exception {
+        CloudAccount account = new CloudAccount(
+                "OpenStack project bees at " + nova.environment().get("OS_AUTH_URL"), List.of());
+
+        assertThat(driver().checkAccount(siteWith("region", Values.text("north"))))
+                .contains(account);
+        assertThat(driver().checkAccount(sites().site(Map.of("provider", Values.text("openstack-nova")))))
+                .contains(account);
+        assertThat(nova.requestLines).isNotEmpty().allMatch(line -> line.startsWith("GET") || line.endsWith("/tokens"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"region,nort,north", "image,Debian 12,Debian 13", "hardware,smal,small"})
+    void suggests_a_value_for_a_misspelled_setting(String setting, String wrong, String right) {
+        assertThatThrownBy(() -> driver().checkAccount(siteWith(setting, Values.text(wrong))))
+                .isInstanceOf(UserError.class)
+                .hasMessageContainingAll(setting, "Did you mean \"" + right + "\"?");
+    }
+
+    @Test
+    void refuses_a_size_that_the_cloud_does_not_have() {
+        assertThatThrownBy(() -> driver().checkAccount(siteWith("cpus", Values.number(64))))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("no machine with 64 CPUs");
+    }
+
+    @Test
+    void tries_a_wrong_password_only_once() {
+        Map<String, String> environment = new TreeMap<>(nova.environment());
+        environment.put("OS_PASSWORD", "wrong");
+
+        assertThatThrownBy(() -> new JcloudsDriver(environment).checkAccount(sites().site(settings())))
+                .isInstanceOf(UserError.class)
+                .hasMessageContainingAll("rejected the credentials", "OS_PASSWORD");
+        assertThat(nova.requestLines).containsExactly("POST /v3/auth/tokens");
+    }
+
+    @Test
+    void the_check_is_unavailable_without_credentials() {
+        assertThatThrownBy(() -> new JcloudsDriver(Map.of()).checkAccount(sites().site(settings())))
+                .isInstanceOf(DriverUnavailableException.class)
+                .hasMessageContaining("OS_USERNAME and OS_PASSWORD");
+    }
+
+    @Test
+    void the_mock_runs_servers_as_guests() throws Exception {
+        Map<String, byte[]> running = new ConcurrentHashMap<>();
+        nova.runMachinesOn(new MockCloud.Guests() {
+            @Override
+            public Addresses boot(String name, byte[] firstBoot) {
+                running.put(name, firstBoot);
+                return new Addresses("192.0.2.9", "10.1.0.9");
+            }
+
+            @Override
+            public void remove(String name) {
+                running.remove(name);
+            }
+        });
+
+        Found host = create();
+        assertThat(host.endpoint().orElseThrow().address()).isEqualTo("192.0.2.9");
+        assertThat(host.privateAddress()).contains("10.1.0.9");
+        assertThat(running.get(HostLabels.machineName(sites().tag("alpha"))))
+                .asString()
+                .contains("#cloud-config");
+        driver().destroy(sites().site(settings()), sites().tag("alpha"));
+        assertThat(running).isEmpty();
     }
 
     @Tag("slow")

@@ -1,5 +1,6 @@
 package io.skep.drivers.jclouds;
 
+import io.skep.drivers.contract.SimulatedTime;
 import java.util.List;
 import org.jclouds.ContextBuilder;
 import org.jclouds.compute.ComputeService;
@@ -18,9 +19,12 @@ final class StubCloud {
             .buildView(ComputeServiceContext.class)
             .getComputeService();
 
+    final SimulatedTime time = new SimulatedTime();
+    final JcloudsPacing pacing = new JcloudsPacing(time, time);
+
     /** Returns the driver's view of this cloud. The stub does not support user data. */
     NodeService nodes() {
-        return new ComputeServiceNodes(JcloudsProvider.OPENSTACK, service, (options, userData) -> {});
+        return new ComputeServiceNodes(JcloudsProvider.OPENSTACK, service, (options, userData) -> {}, pacing);
     }
 
     List<NodeMetadata> runningNodes() {
