@@ -21,6 +21,8 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateCodec;
+import io.skep.plans.expiry.ExpiryOutlivesResources;
+import io.skep.plans.expiry.ExpiryType;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.swarm.SwarmTypes;
@@ -53,6 +55,7 @@ public record Components(
     /** Returns the components for a real run. */
     public static Components real() {
         List<ResourceType> types = new ArrayList<>();
+        types.add(new ExpiryType());
         types.add(new HostType());
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
@@ -65,6 +68,7 @@ public record Components(
         rules.add(new DataPathPortWarning());
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
+        rules.add(new ExpiryOutlivesResources());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
 public final class SkepCommand {
     private final CommandContext context;
     private volatile boolean changed;
+    private String invocationPrefix = "";
 
     public SkepCommand(CommandContext context) {
         this.context = context;
@@ -55,6 +56,24 @@ public final class SkepCommand {
     /** Returns the absolute path of the directory that contains the topology and its local state. It may not exist. */
     public Path directory() {
         return chdir.toAbsolutePath().normalize();
+    }
+
+    /** Returns a command that works in another workspace of the same directory, with its own output. */
+    public SkepCommand inWorkspace(String name, CommandContext outputs) {
+        Map<String, String> environment = new TreeMap<>(context.environment());
+        environment.put(Workspace.VARIABLE, name);
+        SkepCommand skep = inDirectory(
+                chdir,
+                new CommandContext(
+                        outputs.in(),
+                        outputs.out(),
+                        outputs.err(),
+                        environment,
+                        outputs.terminal(),
+                        context.clock(),
+                        context.components()));
+        skep.invocationPrefix = Workspace.VARIABLE + "=" + name + " ";
+        return skep;
     }
 
     /** Returns the context that the command runs in. */
@@ -103,7 +122,7 @@ public final class SkepCommand {
     /** Returns the command prefix that runs skep in the same directory, such as {@code ./skep -chdir=shop}. */
     public String invocation() {
         String executable = isStartedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
-        String program = quoteAll(List.of(executable));
+        String program = invocationPrefix + quoteAll(List.of(executable));
         return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoteAll(List.of(chdir.toString()));
     }
 

@@ -30,6 +30,7 @@ public record Example(String name, String summary, String firstCommand) {
             new Example("simulated", "23 hosts in memory; needs no Docker and no account", "apply"),
             new Example("stack", "Compose files deployed as a stack, in memory", "apply"),
             new Example("shop", "modules, variables, checks and tests, in memory", "apply"),
+            new Example("classroom", "a cluster for each student that expires, in memory", "apply"),
             new Example("docker-full-stack", "four hosts and six services, in containers or on your hosts", "apply"),
             new Example("generic", "existing machines, reached over SSH", "validate"),
             new Example("aws", "a swarm in three zones of Amazon EC2", "validate"),

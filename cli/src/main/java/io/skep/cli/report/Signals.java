@@ -2,7 +2,9 @@ package io.skep.cli.report;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,49 +14,83 @@ import java.util.Map;
  * reference causes a compiler warning.
  */
 public final class Signals implements AutoCloseable {
-    private final Map<String, Object> previousHandlers = new LinkedHashMap<>();
+    private static final List<Signals> INSTALLED = new ArrayList<>();
+    private static final Map<String, Object> ORIGINAL_HANDLERS = new LinkedHashMap<>();
 
-    /** Installs a handler that is called on a JVM thread for each signal. */
+    private final Thread owner = Thread.currentThread();
+    private final Runnable action;
+
+    private Signals(Runnable action) {
+        this.action = action;
+    }
+
+    /**
+     * Installs a handler that is called on a JVM thread for each signal. Until it is closed, it takes the place of the
+     * calling thread's earlier handler. The handlers of other threads are still called.
+     */
     public static Signals install(Runnable action) {
-        Signals signals = new Signals();
-        try {
-            Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
-            InvocationHandler invocationHandler = (self, method, arguments) -> switch (method.getName()) {
-                case "handle" -> {
-                    action.run();
-                    yield null;
-                }
-                case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
-                case "hashCode" -> System.identityHashCode(self);
-                default -> "skep's";
-            };
-            Object proxy = Proxy.newProxyInstance(
-                    Signals.class.getClassLoader(), new Class<?>[] {handlerType}, invocationHandler);
-            for (String name : new String[] {"INT", "TERM"}) {
-                signals.previousHandlers.put(name, setHandler(name, handlerType, proxy));
+        Signals signals = new Signals(action);
+        synchronized (INSTALLED) {
+            if (INSTALLED.isEmpty()) {
+                intercept();
             }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", e);
+            INSTALLED.add(signals);
         }
         return signals;
     }
 
     @Override
     public void close() {
-        try {
-            Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
-            for (Map.Entry<String, Object> entry : previousHandlers.entrySet()) {
-                setHandler(entry.getKey(), handlerType, entry.getValue());
+        synchronized (INSTALLED) {
+            if (INSTALLED.remove(this) && INSTALLED.isEmpty()) {
+                ORIGINAL_HANDLERS.forEach(Signals::setHandler);
             }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", e);
         }
     }
 
-    private static Object setHandler(String name, Class<?> handlerType, Object newHandler)
-            throws ReflectiveOperationException {
-        Class<?> signalType = Class.forName("sun.misc.Signal");
-        Object signal = signalType.getConstructor(String.class).newInstance(name);
-        return signalType.getMethod("handle", signalType, handlerType).invoke(null, signal, newHandler);
+    private static void dispatch() {
+        Map<Thread, Runnable> latest = new LinkedHashMap<>();
+        synchronized (INSTALLED) {
+            INSTALLED.forEach(signals -> latest.put(signals.owner, signals.action));
+        }
+        latest.values().forEach(Runnable::run);
+    }
+
+    private static void intercept() {
+        InvocationHandler invocationHandler = (self, method, arguments) -> switch (method.getName()) {
+            case "handle" -> {
+                dispatch();
+                yield null;
+            }
+            case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
+            case "hashCode" -> System.identityHashCode(self);
+            default -> "skep's";
+        };
+        Object proxy = Proxy.newProxyInstance(
+                Signals.class.getClassLoader(), new Class<?>[] {load("SignalHandler")}, invocationHandler);
+        for (String name : List.of("INT", "TERM")) {
+            ORIGINAL_HANDLERS.put(name, setHandler(name, proxy));
+        }
+    }
+
+    /** Returns the previous handler. */
+    private static Object setHandler(String name, Object handler) {
+        Class<?> signalType = load("Signal");
+        try {
+            Object signal = signalType.getConstructor(String.class).newInstance(name);
+            return signalType
+                    .getMethod("handle", signalType, load("SignalHandler"))
+                    .invoke(null, signal, handler);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot handle SIG" + name, e);
+        }
+    }
+
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName("sun.misc." + name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", e);
+        }
     }
 }

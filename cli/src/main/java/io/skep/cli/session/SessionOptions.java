@@ -3,6 +3,7 @@ package io.skep.cli.session;
 import io.skep.cli.context.SkepCommand;
 import io.skep.plans.core.config.VariableInput;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -39,5 +40,18 @@ public final class SessionOptions {
     /** Runs an action in a session with these options and returns the exit code. */
     public int run(CommandSession.SessionAction action) throws Exception {
         return CommandSession.run(skep(), planning, output, action);
+    }
+
+    /** Prints a failure, after a prefix, as if it had ended the command. Returns its exit code. */
+    synchronized int report(String prefix, Exception failure) {
+        CommandLine commandLine = command.commandLine();
+        commandLine.getErr().print(prefix);
+        try {
+            return commandLine
+                    .getExecutionExceptionHandler()
+                    .handleExecutionException(failure, commandLine, commandLine.getParseResult());
+        } catch (Exception e) {
+            throw new IllegalStateException("the exception handler failed", e);
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
+import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -57,6 +58,11 @@ public final class StatusJson {
         return JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with("topology", state.topology())
+                .with(
+                        "expires_at",
+                        formatTime(state.resource(Expiry.ADDRESS)
+                                .flatMap(Expiry::of)
+                                .map(Expiry::expiresAt)))
                 .with("resources", resources)
                 .with(
                         "unfinished",

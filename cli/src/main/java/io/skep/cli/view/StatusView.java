@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
+import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
@@ -62,6 +63,13 @@ public final class StatusView {
      */
     public String render(Optional<SwarmStatus> swarm, Optional<String> managerError, LegacySwarmView legacy) {
         StringBuilder text = new StringBuilder();
+        state.resource(Expiry.ADDRESS).flatMap(Expiry::of).ifPresent(expiry -> {
+            text.append(ExpiryView.describe(expiry, now)).append("\n\n");
+            if (expiry.hasPassed(now)) {
+                problems.add("The topology has expired, so `skep destroy -expired` destroys it."
+                        + " To keep it, raise expires_after and run `skep apply`.");
+            }
+        });
         text.append(renderHosts());
         swarm.ifPresent(status -> text.append('\n').append(renderSwarm(status)));
         text.append(legacy.text());

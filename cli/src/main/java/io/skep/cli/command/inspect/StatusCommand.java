@@ -4,6 +4,7 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.LegacySwarmView;
@@ -44,9 +45,16 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final SessionOptions options = new SessionOptions();
 
+    @Mixin
+    private final WorkspaceOptions workspaces = new WorkspaceOptions();
+
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> showStatus(session, loaded)));
+        return workspaces.run(
+                options,
+                WorkspaceOptions.Use.EXISTING,
+                false,
+                session -> session.withTopology((_, loaded) -> showStatus(session, loaded)));
     }
 
     private ExitCode showStatus(CommandSession session, LoadedTopology loaded) throws InterruptedException {

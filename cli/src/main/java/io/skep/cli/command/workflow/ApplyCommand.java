@@ -3,6 +3,7 @@ package io.skep.cli.command.workflow;
 import io.skep.cli.operation.ApplyWorkflow;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
@@ -27,6 +28,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private final SessionOptions options = new SessionOptions();
 
+    @Mixin
+    private final WorkspaceOptions workspaces = new WorkspaceOptions();
+
     @Option(
             names = "--auto-approve",
             description = "Skip interactive approval of the plan and of installing its local prerequisites.")
@@ -45,7 +49,18 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> file == null ? planAndApply(session) : applySaved(session, file));
+        Path planFile = file;
+        if (planFile == null) {
+            return workspaces.run(
+                    options,
+                    destroy ? WorkspaceOptions.Use.EXISTING : WorkspaceOptions.Use.CREATE,
+                    autoApprove,
+                    this::planAndApply);
+        }
+        if (workspaces.isSet()) {
+            throw new UserError("A saved plan belongs to one workspace. Select it with SKEP_WORKSPACE=NAME instead.");
+        }
+        return options.run(session -> applySaved(session, planFile));
     }
 
     private ExitCode planAndApply(CommandSession session) throws InterruptedException {

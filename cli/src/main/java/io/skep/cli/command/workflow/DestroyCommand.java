@@ -1,7 +1,16 @@
 package io.skep.cli.command.workflow;
 
 import io.skep.cli.operation.ApplyWorkflow;
+import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.WorkspaceOptions;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.ExpiryView;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.expiry.Expiry;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "destroy",
         description = {"Destroy everything in the state.", "Shows a plan and asks for approval."},
-        footer = "  skep destroy")
+        footer = {"  skep destroy", "  skep destroy -expired -all-workspaces -auto-approve"})
 public final class DestroyCommand implements Callable<Integer> {
     @Mixin
     private final SessionOptions options = new SessionOptions();
@@ -19,9 +28,52 @@ public final class DestroyCommand implements Callable<Integer> {
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean autoApprove;
 
+    @Option(names = "--expired", description = "Destroy only if the topology's expires_after has passed.")
+    private boolean expired;
+
+    @Mixin
+    private final WorkspaceOptions workspaces = new WorkspaceOptions();
+
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) ->
-                new ApplyWorkflow(session, options.output(), autoApprove).planAndApply(topology, loaded, true)));
+        return workspaces.run(
+                options,
+                WorkspaceOptions.Use.EXISTING,
+                autoApprove,
+                session -> session.withTopology((topology, loaded) -> {
+                    CommandSession.LockedAction destroy =
+                            () -> new ApplyWorkflow(session, options.output(), autoApprove)
+                                    .planAndApply(topology, loaded, true);
+                    if (!expired) {
+                        return destroy.run();
+                    }
+                    // The first check takes no lock, so that cron does not get in the way of a lab that is in use.
+                    return confirmExpired(session, topology)
+                            ? session.underLock(
+                                    "destroy",
+                                    () -> confirmExpired(session, topology) ? destroy.run() : ExitCode.SUCCESS)
+                            : ExitCode.SUCCESS;
+                }));
+    }
+
+    /** Returns whether both the state and the topology say that the time has passed, and otherwise reports why not. */
+    private static boolean confirmExpired(CommandSession session, Topology topology) {
+        Instant now = session.skep().context().clock().now();
+        Optional<ResourceState> stored = session.store().load().flatMap(state -> state.resource(Expiry.ADDRESS));
+        Optional<Expiry> applied = stored.flatMap(Expiry::of);
+        Optional<Expiry> configured = Optional.ofNullable(topology.resources().get(Expiry.ADDRESS))
+                .flatMap(resource -> stored.flatMap(recorded -> Expiry.of(resource.spec(), recorded.outputs())));
+        String reason;
+        if (applied.isEmpty()) {
+            reason = "The state has no expiry.";
+        } else if (!applied.get().hasPassed(now)) {
+            reason = ExpiryView.describe(applied.get(), now);
+        } else if (configured.filter(expiry -> expiry.hasPassed(now)).isEmpty()) {
+            reason = "The applied expires_after has passed, but the topology now sets a longer one, or none.";
+        } else {
+            return true;
+        }
+        session.reporter().hint(reason + " Nothing was destroyed.");
+        return false;
     }
 }

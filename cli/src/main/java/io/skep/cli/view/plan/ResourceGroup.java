@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 /** The headings under which a plan lists its changes, with dependencies before their dependents. */
 enum ResourceGroup {
+    EXPIRY("Expiry"),
     ARCHIVES("Image archives"),
     HOSTS("Hosts"),
     ENGINES("Engines"),
@@ -42,6 +43,7 @@ enum ResourceGroup {
 
     static ResourceGroup forKind(String kind) {
         return switch (kind) {
+            case "expiry" -> EXPIRY;
             case "host" -> HOSTS;
             case "engine" -> ENGINES;
             case "swarm", "node", "legacy_swarm" -> SWARM;

@@ -3,6 +3,7 @@ package io.skep.plans.core.config.blocks;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.expiry.Expiry;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Literal;
@@ -36,7 +37,8 @@ public final class TopologyNameReader {
 
     /** Returns the topology's declared name, or else the name of its directory. */
     public StateSettings.BareName resolve(Path directory) {
-        skepBlocks.forEach(block -> AllowedNames.check(block, Set.of("name"), Set.of("state"), evaluation));
+        skepBlocks.forEach(
+                block -> AllowedNames.check(block, Set.of("name", Expiry.EXPIRES_AFTER), Set.of("state"), evaluation));
         Optional<String> declared = skepBlocks.stream()
                 .flatMap(block -> block.body().attribute("name").stream())
                 .findFirst()

@@ -5,6 +5,7 @@ import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.TopologyDigest;
 import io.skep.plans.core.config.blocks.Declarations;
+import io.skep.plans.core.config.blocks.ExpiryReader;
 import io.skep.plans.core.config.blocks.StateBlockReader;
 import io.skep.plans.core.config.blocks.TopologyNameReader;
 import io.skep.plans.core.config.files.ReferencedFiles;
@@ -74,7 +75,9 @@ public final class TopologyEvaluation {
         String name = new TopologyNameReader(declarations.skepBlocks(), evaluation).resolve(directory, workspace);
         new StateBlockReader(evaluation, Scope.of(Map.of("var", root.variables().root())))
                 .read(declarations.skepBlocks(), name, workspace);
-        SortedMap<Address, Resource> resources = assembly.resources();
+        SortedMap<Address, Resource> resources = new TreeMap<>(assembly.resources());
+        ExpiryReader.read(declarations.skepBlocks(), evaluation, root.scope())
+                .ifPresent(expiry -> resources.put(expiry.address(), expiry));
         Directives directives = assembly.directives();
         if (diagnostics.hasErrors()) {
             return Optional.empty();

@@ -1,0 +1,181 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code expires_after}, and the commands that run in many workspaces. */
+class ExpiryTest {
+
+    private static final String TOPOLOGY = """
+            variable "lifetime" { default = "8h" }
+            skep {
+              name          = "lab"
+              expires_after = var.lifetime
+            }
+            host "alpha" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace clock = new FakePace();
+    private SimulatedSkep skep;
+
+    @BeforeEach
+    void start() throws IOException {
+        skep = new SimulatedSkep(directory, clock);
+        write(TOPOLOGY);
+    }
+
+    @Test
+    void destroys_a_topology_only_after_its_time() throws Exception {
+        assertThat(succeed("apply", "-auto-approve")).containsSubsequence("Start the clock", "host.alpha");
+        clock.pause(Duration.ofHours(7).plusMinutes(30));
+
+        assertThat(succeed("status")).containsPattern("expires in (29|30)m");
+        assertThat(succeed("status", "-json")).containsPattern("\"expires_at\": ?\"\\d{4}-");
+        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("expires in", "Nothing was destroyed");
+        succeed("plan", "-detailed-exitcode");
+
+        clock.pause(Duration.ofMinutes(31));
+        assertThat(succeed("status")).contains("The topology has expired");
+        succeed("destroy", "-expired", "-auto-approve");
+        assertThat(resources()).isEmpty();
+        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("no expiry");
+    }
+
+    @Test
+    void a_longer_lifetime_counts_from_the_first_apply_and_protects_before_it_is_applied() throws Exception {
+        succeed("apply", "-auto-approve");
+        clock.pause(Duration.ofHours(9).plusMinutes(30));
+        write(TOPOLOGY.replace("8h", "12h"));
+
+        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("now sets a longer one");
+        succeed("apply", "-auto-approve");
+        assertThat(succeed("status")).contains("expires in 2h");
+        succeed("apply", "-auto-approve", "-replace=expiry.topology");
+        assertThat(succeed("status")).containsPattern("expires in (11h59m|12h00m)");
+    }
+
+    @Test
+    void never_destroys_a_topology_without_an_expiry() throws Exception {
+        succeed("apply", "-auto-approve");
+        write(TOPOLOGY.replace("var.lifetime", "null"));
+        succeed("apply", "-auto-approve");
+        clock.pause(Duration.ofDays(400));
+
+        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("no expiry");
+        assertThat(resources()).contains("host.alpha").doesNotContain("expiry");
+    }
+
+    @Test
+    void what_a_failed_destroy_leaves_still_expires() throws Exception {
+        Fate failingDestroy = new Fate() {
+            @Override
+            public void before(String host, String operation) throws RemoteException {
+                if (operation.equals("destroy")) {
+                    throw new RemoteException("denied", false);
+                }
+            }
+
+            @Override
+            public void after(String host, String operation) {}
+        };
+        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, failingDestroy)) {
+            skep = new SimulatedSkep(directory, world, clock);
+            succeed("apply", "-auto-approve");
+            clock.pause(Duration.ofHours(9));
+
+            assertThat(skep.type("destroy", "-expired", "-auto-approve").exit()).isEqualTo(6);
+            assertThat(resources()).contains("host.alpha", "expiry.topology");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"3d\"", "8", "\"0s\"", "\"-1h\"", "[]"})
+    void rejects_a_lifetime_that_is_not_a_positive_duration(String value) throws IOException {
+        write(TOPOLOGY.replace("var.lifetime", value));
+
+        Left result = skep.type("validate");
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out() + result.err()).contains("main.hcl line 4", "positive duration");
+    }
+
+    @Test
+    void creates_and_removes_a_classroom_with_one_command_each() throws Exception {
+        Files.copy(
+                Path.of(System.getProperty("skep.home"), "examples/classroom/main.hcl"),
+                directory.resolve("main.hcl"),
+                StandardCopyOption.REPLACE_EXISTING);
+        String students =
+                IntStream.rangeClosed(1, 20).mapToObj("s%02d"::formatted).collect(Collectors.joining(","));
+
+        assertThat(succeed("apply", "-auto-approve", "-workspace=" + students))
+                .contains("[s01] Apply complete", "[s20] Apply complete", "20 succeeded, 0 did not");
+        clock.pause(Duration.ofHours(9));
+        succeed("apply", "-auto-approve", "-workspace=late");
+        assertThat(succeed("destroy", "-expired", "-all-workspaces", "-auto-approve"))
+                .contains("[late] The topology expires in", "21 succeeded")
+                .doesNotContain("[default]");
+
+        assertThat(resourcesIn("s01") + resourcesIn("s20")).isEmpty();
+        assertThat(resourcesIn("late").lines().filter(line -> line.startsWith("node.")))
+                .hasSize(3);
+    }
+
+    @Test
+    void a_failure_in_one_workspace_does_not_stop_the_others() throws IOException {
+        write(TOPOLOGY.replace("var.lifetime", "skep.workspace == \"a\" ? \"never\" : \"1h\""));
+
+        Left result = skep.type("apply", "-auto-approve", "-workspace=a", "-workspace=b");
+
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.out()).contains("1 succeeded, 1 did not", "a: exit code 1");
+        assertThat(resourcesIn("b")).contains("host.alpha");
+        assertThat(skep.type("destroy", "-auto-approve", "-workspace=b,c").err())
+                .contains("\"c\" does not exist");
+        assertThat(resourcesIn("b")).contains("host.alpha");
+    }
+
+    private String resourcesIn(String workspace) {
+        return skep.with(Map.of("SKEP_WORKSPACE", workspace))
+                .type("state", "list")
+                .out();
+    }
+
+    private String resources() {
+        return resourcesIn("default");
+    }
+
+    private String succeed(String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out() + result.err();
+    }
+
+    private void write(String topology) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), topology);
+    }
+}

@@ -1,0 +1,52 @@
+package io.skep.plans.expiry;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import java.util.List;
+import java.util.Map;
+
+/** The {@code expiry} resource type. It exists only in the state, and a new lifetime keeps its starting time. */
+public final class ExpiryType implements ResourceType {
+
+    @Override
+    public String kind() {
+        return Expiry.ADDRESS.kind();
+    }
+
+    @Override
+    public Schema schema() {
+        return Schema.of(Attribute.required(
+                Expiry.EXPIRES_AFTER, new Type.Duration(), "How long after its first apply the topology expires."));
+    }
+
+    @Override
+    public List<String> outputNames() {
+        return List.of(Expiry.STARTED_AT);
+    }
+
+    @Override
+    public Observed read(ReadContext context, RefreshTarget target) {
+        return target.stored()
+                .filter(stored -> Expiry.of(stored, target.outputs()).isPresent())
+                .<Observed>map(stored -> new Observed.Present(stored, target.outputs()))
+                .orElseGet(Observed.Absent::new);
+    }
+
+    @Override
+    public List<Step> planSteps(Change change, PlanContext context) {
+        return change instanceof Change.Create ? List.of(new StartExpiry(change.address())) : List.of();
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        return Map.of("start-expiry", StartExpiry.class);
+    }
+}
