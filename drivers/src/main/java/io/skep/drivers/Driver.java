@@ -126,6 +126,15 @@ public interface Driver {
     }
 
     /**
+     * Returns whether containers on a host can read the private SSH host key that the driver delivers, as they can read
+     * user data on most clouds. If so, skep uses that key for first contact only, and replaces it before it installs an
+     * engine. The driver keeps reporting the first key in its endpoints; the state holds the new one.
+     */
+    default boolean exposesHostKey() {
+        return false;
+    }
+
+    /**
      * Returns the names of the settings whose change makes {@link #create} reboot a running host. skep uses them to
      * prepare what runs on the host for the reboot.
      */

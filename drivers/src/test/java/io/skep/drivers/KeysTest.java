@@ -89,6 +89,19 @@ class KeysTest {
     }
 
     @Test
+    void a_part_with_other_than_ascii_characters_is_encoded_byte_for_byte() {
+        String script = "#!/bin/sh\r\necho 'Grüße, 5 €, 🐝' > /done";
+
+        String userData =
+                new CloudInit("alpha", "skep", SshKey.make("alpha"), "ssh-ed25519 AAAA jürgen").userData(script);
+
+        assertThat(userData).matches("\\p{ASCII}*");
+        String body =
+                userData.split("Content-Transfer-Encoding: base64\n\n", -1)[1].split("\n--", -1)[0];
+        assertThat(Base64.getMimeDecoder().decode(body)).isEqualTo(script.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
     void concurrent_removals_of_a_login_key_succeed_while_another_driver_generates_its_key() throws Exception {
         Site site = new Site(OWNER, directory, directory, Entries.NONE, line -> {});
         LoginKey removedKey = new LoginKey(site, "aws");

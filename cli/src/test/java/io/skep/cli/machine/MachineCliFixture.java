@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Main;
 import io.skep.cli.components.Components;
+import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.terminal.Terminal;
@@ -44,6 +45,13 @@ public final class MachineCliFixture {
     MachineCliFixture withSimulation(SimulatedWorld simulation, Pace time) {
         components = () -> Components.real().simulateAllHosts(simulation);
         clock = time;
+        return this;
+    }
+
+    /** Runs subsequent commands with the given connections in place of SSH. */
+    public MachineCliFixture withConnections(HostConnections connections) {
+        Components real = Components.real();
+        components = () -> new Components(real.resourceTypes(), real.blocks(), real.rules(), (_, _) -> connections);
         return this;
     }
 

@@ -68,6 +68,11 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
     }
 
     @Override
+    public boolean exposesHostKey() {
+        return true;
+    }
+
+    @Override
     public Schema settings() {
         return DropletSettings.SCHEMA;
     }

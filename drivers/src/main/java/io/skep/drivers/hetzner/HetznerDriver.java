@@ -62,6 +62,11 @@ public final class HetznerDriver implements Driver, PowerControl {
     }
 
     @Override
+    public boolean exposesHostKey() {
+        return true;
+    }
+
+    @Override
     public Schema settings() {
         return HetznerSettings.SCHEMA;
     }

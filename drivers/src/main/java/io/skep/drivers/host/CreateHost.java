@@ -41,7 +41,7 @@ public record CreateHost(Address address, String driver, String name, Entries se
         Driver hostDriver = Drivers.named(driver);
         Site site = hostDriver.adopts() ? Site.adopting(context, settings) : Site.of(context, settings);
         Found host = ConcurrencyLimiter.create(hostDriver, site, tag);
-        return HostType.outputsOf(site, name, host);
+        return HostKeyStage.keepTrust(HostType.outputsOf(site, name, host), context.outputs(address));
     }
 
     /** Returns the local setup that the hosts created by a plan need, in the order in which it must run. Read-only. */

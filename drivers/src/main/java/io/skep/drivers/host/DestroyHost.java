@@ -31,6 +31,7 @@ public record DestroyHost(Address address, String driver, String name, Entries s
         Site site = new Site(
                 context.ownership(), context.directory(), context.dataDirectory(), settings, context::progress);
         Drivers.named(driver).destroy(site, new HostTag(context.ownership(), address, name));
+        new LocalHostKeys(context.directory(), context.dataDirectory()).delete(name);
         return Entries.NONE;
     }
 }

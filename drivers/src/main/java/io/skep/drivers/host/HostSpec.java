@@ -22,6 +22,9 @@ import java.util.TreeMap;
  */
 record HostSpec(String driver, String name, Entries settings) {
 
+    /** The attribute that is true once an exposed host key has been replaced. Other hosts do not have it. */
+    static final String HOST_KEY_REPLACED = "host_key_replaced";
+
     static final Schema SCHEMA = Schema.of(
             Attribute.required("driver", new Type.Text(), "The driver that creates, finds and destroys the host.")
                     .replacing(),
@@ -29,6 +32,8 @@ record HostSpec(String driver, String name, Entries settings) {
             Attribute.optional("settings", anyMapType(), "The driver settings that define the machine.")
                     .replacing(),
             Attribute.optional("access", anyMapType(), "The driver settings that define how to connect to it."),
+            Attribute.optional(
+                    HOST_KEY_REPLACED, new Type.Bool(), "Whether the SSH host key from the user data is replaced."),
             Attribute.defaulted(
                     "ready",
                     new Type.Bool(),

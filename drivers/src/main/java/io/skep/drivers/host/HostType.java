@@ -88,9 +88,13 @@ public final class HostType implements ResourceType {
         HostSpec spec = simulated && !driverBlock.getKey().equals(SIMULATED)
                 ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
+        // A host without an engine runs no containers, and skep may have no route to it.
+        boolean replacesHostKey = block.body().get("engine") instanceof Entries
+                && Drivers.named(spec.driver()).exposesHostKey();
+        Entries values = spec.toEntries(true);
         return new Resource(
                 block.address(),
-                spec.toEntries(true),
+                replacesHostKey ? values.with(HostSpec.HOST_KEY_REPLACED, Values.bool(true)) : values,
                 hostDependencies(block),
                 block.range().toString());
     }
@@ -159,7 +163,7 @@ public final class HostType implements ResourceType {
                         : new Observed.Absent();
             }
             return host.isPresent()
-                    ? observePresent(site, spec, host.get(), target.stored().isPresent(), target.outputs())
+                    ? observePresent(site, spec, host.get(), target.stored().isPresent(), target)
                     : new Observed.Absent(driver.remains(site, tag).orElse(""));
         } catch (ForeignHost e) {
             return toObserved(e);
@@ -188,7 +192,7 @@ public final class HostType implements ResourceType {
             Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             return Optional.of(Drivers.named(spec.driver())
                     .adopt(site, tag, id)
-                    .map(host -> observePresent(site, spec, host, true, Entries.NONE))
+                    .map(host -> observePresent(site, spec, host, true, target))
                     .orElseGet(Observed.Absent::new));
         } catch (ForeignHost e) {
             return Optional.of(toObserved(e));
@@ -230,7 +234,8 @@ public final class HostType implements ResourceType {
      * the create step runs again and adds it.
      */
     private static Observed observePresent(
-            Site site, HostSpec spec, Found host, boolean inState, Entries storedOutputs) {
+            Site site, HostSpec spec, Found host, boolean inState, RefreshTarget target) {
+        Entries storedOutputs = target.outputs();
         HostSpec observed =
                 new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
         // An SSH key that is missing from this machine is not drift of the host. MissingKeyCheck rejects such a plan
@@ -244,10 +249,18 @@ public final class HostType implements ResourceType {
         if (host.endpoint().isEmpty()) {
             values = values.with(Observed.STOPPED, Values.bool(true));
         }
-        List<String> restartedBy = Drivers.named(spec.driver()).restartedBy();
+        Driver driver = Drivers.named(spec.driver());
+        Entries outputs = HostKeyStage.keepTrust(outputsOf(site, spec.name(), host), storedOutputs);
+        if (driver.exposesHostKey()) {
+            outputs = new LocalHostKeys(site.folder(), site.ownFolder())
+                    .trust(spec.name(), outputs, target.stored().isPresent());
+        }
+        if (HostKeyStage.of(outputs) == HostKeyStage.REPLACED) {
+            values = values.with(HostSpec.HOST_KEY_REPLACED, Values.bool(true));
+        }
+        List<String> restartedBy = driver.restartedBy();
         return new Observed.Present(
-                restartedBy.isEmpty() ? values : values.with(RESTARTED_BY, Values.texts(restartedBy)),
-                outputsOf(site, spec.name(), host));
+                restartedBy.isEmpty() ? values : values.with(RESTARTED_BY, Values.texts(restartedBy)), outputs);
     }
 
     /** Returns the outputs of a host resource: its endpoint, its name and the driver's ID for it. */
@@ -272,21 +285,45 @@ public final class HostType implements ResourceType {
     public List<Step> planSteps(Change change, PlanContext context) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(createStep(create.address(), create.after()));
-            case Change.Update update -> {
-                CreateHost create = createStep(update.address(), update.after());
-                yield restartsHost(update)
-                        ? List.of(create, new AwaitSsh(update.address(), create.name()))
-                        : List.of(create);
-            }
+            case Change.Create create -> createSteps(create.address(), create.after());
+            case Change.Update update -> updateSteps(update, context.isPending(update.address()));
             case Change.Delete delete -> List.of(destroyStep(delete.address(), delete.before()));
             case Change.Replace replace -> {
                 List<Step> steps = new ArrayList<>();
                 steps.add(destroyStep(replace.address(), replace.before()));
-                steps.add(createStep(replace.address(), replace.after()));
+                steps.addAll(createSteps(replace.address(), replace.after()));
                 yield steps;
             }
         };
+    }
+
+    private static List<Step> createSteps(Address address, Entries after) {
+        List<Step> steps = new ArrayList<>(List.of(createStep(address, after)));
+        steps.addAll(hostKeySteps(address, after));
+        return steps;
+    }
+
+    private static List<Step> updateSteps(Change.Update update, boolean pending) {
+        List<String> paths = update.differences().stream().map(Difference::path).toList();
+        List<Step> steps = new ArrayList<>();
+        if (pending || !paths.equals(List.of(HostSpec.HOST_KEY_REPLACED))) {
+            CreateHost create = createStep(update.address(), update.after());
+            steps.add(create);
+            if (restartsHost(update)) {
+                steps.add(new AwaitSsh(update.address(), create.name()));
+            }
+        }
+        if (pending || paths.contains(HostSpec.HOST_KEY_REPLACED)) {
+            steps.addAll(hostKeySteps(update.address(), update.after()));
+        }
+        return steps;
+    }
+
+    private static List<Step> hostKeySteps(Address address, Entries after) {
+        String name = HostSpec.of(address, after).name();
+        return Values.boolOf(after, HostSpec.HOST_KEY_REPLACED).orElse(false)
+                ? List.of(new GenerateHostKey(address, name), new ActivateHostKey(address, name))
+                : List.of();
     }
 
     private static boolean restartsHost(Change.Update update) {
@@ -313,6 +350,8 @@ public final class HostType implements ResourceType {
         return Map.of(
                 "CreateHost", CreateHost.class,
                 "DestroyHost", DestroyHost.class,
+                "GenerateHostKey", GenerateHostKey.class,
+                "ActivateHostKey", ActivateHostKey.class,
                 "ReachHost", AwaitSsh.class,
                 "PowerHost", PowerHost.class);
     }

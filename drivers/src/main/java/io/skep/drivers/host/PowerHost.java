@@ -80,7 +80,9 @@ public record PowerHost(
         powerControl(driver, name).setPower(site, tag, desired);
         return switch (desired) {
             case OFF, KILLED, SAVED -> Entries.NONE;
-            case ON -> HostType.outputsOf(site, name, requireReady(hostDriver, site, tag));
+            case ON ->
+                HostKeyStage.keepTrust(
+                        HostType.outputsOf(site, name, requireReady(hostDriver, site, tag)), context.outputs(address));
         };
     }
 

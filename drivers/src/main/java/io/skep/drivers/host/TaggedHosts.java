@@ -68,10 +68,14 @@ public record TaggedHosts(
                     context.ownership(), context.directory(), context.dataDirectory(), Entries.NONE, errors::add);
             try {
                 for (Tagged tagged : driver.ours(site)) {
+                    Entries outputs = HostType.outputsOf(site, tagged.tag().name(), tagged.host());
                     hosts.add(new TaggedHost(
                             driver.name(),
                             tagged,
-                            HostType.outputsOf(site, tagged.tag().name(), tagged.host())));
+                            driver.exposesHostKey()
+                                    ? new LocalHostKeys(site.folder(), site.ownFolder())
+                                            .trust(tagged.tag().name(), outputs, false)
+                                    : outputs));
                 }
             } catch (DriverUnavailableException e) {
                 unavailableDrivers.add(driver.name());

@@ -76,6 +76,11 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     }
 
     @Override
+    public boolean exposesHostKey() {
+        return true;
+    }
+
+    @Override
     public Schema settings() {
         return OpenStackSchema.SCHEMA;
     }

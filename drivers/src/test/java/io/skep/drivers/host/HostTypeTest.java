@@ -397,7 +397,9 @@ class HostTypeTest {
                         .filter(Attribute::replaces)
                         .map(Attribute::name))
                 .containsExactly("driver", "name", "settings");
-        assertThat(type.stepClasses()).containsOnlyKeys("CreateHost", "DestroyHost", "PowerHost", "ReachHost");
+        assertThat(type.stepClasses())
+                .containsOnlyKeys(
+                        "ActivateHostKey", "GenerateHostKey", "CreateHost", "DestroyHost", "PowerHost", "ReachHost");
     }
 
     private static Driver failingDriver(RemoteException failure) {

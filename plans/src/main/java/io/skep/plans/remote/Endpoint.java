@@ -29,7 +29,7 @@ public record Endpoint(
         Optional<Jump> via,
         boolean legacyAlgorithms) {
 
-    /** The names of all outputs that {@link #toOutputs} may return. */
+    /** The names of all outputs that {@link #toOutputs} may return for a driver's endpoint. */
     public static final List<String> OUTPUTS = List.of(
             "address",
             "agent",
@@ -79,6 +79,10 @@ public record Endpoint(
         credentials.addTo(outputs);
         switch (trust) {
             case HostTrust.PublicKey(String line) -> outputs.put("host_key", new Text(line));
+            case HostTrust.EitherKey(String current, String next) -> {
+                outputs.put("host_key", new Text(current));
+                outputs.put("next_host_key", new Text(next));
+            }
             case HostTrust.Fingerprint(String text) -> outputs.put("host_fingerprint", new Text(text));
             case HostTrust.KnownHosts(Path file) -> outputs.put("known_hosts", new Text(file.toString()));
         }
@@ -117,7 +121,10 @@ public record Endpoint(
     }
 
     private static HostTrust trustOf(Entries outputs) {
-        Optional<HostTrust> line = Values.textOf(outputs, "host_key").map(HostTrust.PublicKey::new);
+        Optional<HostTrust> line = Values.textOf(outputs, "host_key")
+                .map(current -> Values.textOf(outputs, "next_host_key")
+                        .<HostTrust>map(next -> new HostTrust.EitherKey(current, next))
+                        .orElseGet(() -> new HostTrust.PublicKey(current)));
         Optional<HostTrust> fingerprint =
                 Values.textOf(outputs, "host_fingerprint").map(HostTrust.Fingerprint::new);
         Optional<HostTrust> file =

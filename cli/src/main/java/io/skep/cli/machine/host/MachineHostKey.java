@@ -1,7 +1,13 @@
 package io.skep.cli.machine.host;
 
+import io.skep.cli.connection.HostConnections;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.HostKeyReplacement;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.resource.Address;
 import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Manages a machine's {@code known_hosts} file. Docker Machine has no flag for a host key, so skep trusts the key on
@@ -41,9 +48,56 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         context.store().write(file(), lines + "\n");
     }
 
-    /** Stores the public host key that the driver reported when it created the machine. */
-    void save(MachineAccess access, String publicKey) {
-        context.store().write(file(), access.knownHostsName() + " " + publicKey + "\n");
+    /** Stores the public host keys that the machine may present. */
+    void save(MachineAccess access, String... publicKeys) {
+        context.store()
+                .write(
+                        file(),
+                        Stream.of(publicKeys)
+                                .map(key -> access.knownHostsName() + " " + key + "\n")
+                                .collect(Collectors.joining()));
+    }
+
+    /**
+     * Replaces the key that the driver reports with one that is generated on the machine, unless the driver's key is no
+     * longer trusted. The file lists both keys during the switch, so a run that was killed can resume.
+     */
+    void replaceFirstKey(MachineAccess access, Endpoint ssh) {
+        if (!(ssh.trust() instanceof HostTrust.PublicKey(String firstKey)) || !isTrusted(firstKey)) {
+            return;
+        }
+        context.out().println("Replacing the SSH host key...");
+        context.out().flush();
+        DriverClient.callOrFail("", () -> {
+            try (HostConnections connections = context.commandContext()
+                    .components()
+                    .get()
+                    .connectionFactory()
+                    .apply(
+                            context.store().directory(machine.name()),
+                            context.commandContext().clock())) {
+                HostKeyReplacement replacement = new HostKeyReplacement(
+                        machine.name(),
+                        connections.connect(
+                                Address.of("host", MachineTopology.HOST_NAME),
+                                ssh.with(new HostTrust.KnownHosts(file())).toOutputs()));
+                String newKey = replacement.generate().next();
+                save(access, firstKey, newKey);
+                replacement.activate(newKey);
+                save(access, newKey);
+                return newKey;
+            }
+        });
+    }
+
+    private boolean isTrusted(String publicKey) {
+        String encoded = publicKey.split(" ", -1)[1];
+        try {
+            return KnownHostsFile.read(file()).lines().stream()
+                    .anyMatch(line -> line.key().equals(encoded));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file(), e);
+        }
     }
 
     /** Rewrites the stored keys for the machine's current address, which may have changed. */

@@ -60,16 +60,24 @@ public final class MachineLifecycle {
         }
         Found host = client.query(machine, driver::create);
         if (machine.hasLineage()) {
-            saveEndpoint(mapping.endpoint(host));
+            Endpoint ssh = mapping.endpoint(host);
+            saveEndpoint(ssh);
+            if (driver.exposesHostKey()) {
+                new MachineHostKey(context, machine).replaceFirstKey(client.access(machine), ssh);
+            }
         }
     }
 
     private void saveEndpoint(Endpoint ssh) {
+        boolean firstContact = machine.text(DRIVER_BLOCK, "IPAddress").isEmpty();
         machine.put(ssh.address(), DRIVER_BLOCK, "IPAddress");
         machine.put(ssh.user(), DRIVER_BLOCK, "SSHUser");
         machine.put(ssh.port(), DRIVER_BLOCK, "SSHPort");
         machine.put(ssh.credentials().key().map(Path::toString).orElse(""), DRIVER_BLOCK, "SSHKeyPath");
-        if (ssh.trust() instanceof HostTrust.PublicKey(String line)) {
+        if (driver.exposesHostKey() && !firstContact) {
+            // The driver still reports the first key, which must not be trusted again.
+            new MachineHostKey(context, machine).updateAddress(client.access(machine));
+        } else if (ssh.trust() instanceof HostTrust.PublicKey(String line)) {
             new MachineHostKey(context, machine).save(client.access(machine), line);
         }
         context.store().save(machine);

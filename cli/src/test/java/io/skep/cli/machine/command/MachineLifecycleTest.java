@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.cli.Main;
+import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.DockerMachine;
 import io.skep.cli.machine.MachineCliFixture;
@@ -14,14 +15,19 @@ import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.simulation.FakeSshd;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
@@ -38,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a mapping and a plain {@link Driver} are enough to manage a machine. */
 class MachineLifecycleTest {
@@ -45,6 +53,7 @@ class MachineLifecycleTest {
     private Path store;
 
     private final InMemoryCloud cloud = new InMemoryCloud();
+    private final FakeSshd sshd = new FakeSshd();
     private ServerSocket engine;
     private MachineInvocation invocation;
     private MachineLifecycle lifecycle;
@@ -52,7 +61,9 @@ class MachineLifecycleTest {
     @BeforeEach
     void configure_a_machine() throws Exception {
         engine = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
-        CommandContext context = new MachineCliFixture(store).context();
+        CommandContext context = new MachineCliFixture(store)
+                .withConnections(new VerifiedConnections())
+                .context();
         ParsedArguments globals =
                 ParsedArguments.parse(DockerMachine.GLOBAL_FLAGS, List.of(), context.environment(), false);
         invocation = new MachineInvocation(
@@ -119,6 +130,39 @@ class MachineLifecycleTest {
         assertThat(Files.readString(store.resolve("machines/web/known_hosts"))).startsWith("[127.0.0.1]:2222 ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"before generate", "before activate", "after activate"})
+    void replaces_an_exposed_host_key_after_a_kill_and_never_trusts_it_again(String point) throws Exception {
+        cloud.exposesHostKey = true;
+        cloud.hostKey = sshd.firstKey();
+        sshd.failAt(point, () -> {});
+        assertThatThrownBy(lifecycle::create).hasMessage("killed " + point);
+
+        lifecycle.create();
+        lifecycle.stop();
+        cloud.sshPort = 2222;
+        lifecycle.start();
+
+        assertThat(sshd.presented()).isNotEqualTo(sshd.firstKey());
+        assertThat(store.resolve("machines/web/known_hosts")).hasContent("[127.0.0.1]:2222 " + sshd.presented());
+    }
+
+    private final class VerifiedConnections implements HostConnections {
+        @Override
+        public Looking look(Address host, Entries outputs) throws RemoteException {
+            return connect(host, outputs);
+        }
+
+        @Override
+        public Connection connect(Address host, Entries outputs) throws RemoteException {
+            sshd.verify(outputs);
+            return sshd.serve(null);
+        }
+
+        @Override
+        public void close() {}
+    }
+
     private final class InMemoryMapping implements DriverMapping {
         @Override
         public List<MachineFlag> flags() {
@@ -147,6 +191,13 @@ class MachineLifecycleTest {
         private @Nullable Ownership owner;
         private boolean running;
         private int sshPort = 22;
+        private boolean exposesHostKey;
+        private String hostKey = "ssh-ed25519 AAAA";
+
+        @Override
+        public boolean exposesHostKey() {
+            return exposesHostKey;
+        }
 
         @Override
         public String name() {
@@ -161,11 +212,7 @@ class MachineLifecycleTest {
         @Override
         public Optional<Found> find(Site site, HostTag tag) {
             Endpoint ssh = new Endpoint(
-                    "127.0.0.1",
-                    sshPort,
-                    "admin",
-                    Optional.of(Path.of("/keys/web")),
-                    new HostTrust.PublicKey("ssh-ed25519 AAAA"));
+                    "127.0.0.1", sshPort, "admin", Optional.of(Path.of("/keys/web")), new HostTrust.PublicKey(hostKey));
             Found host =
                     new Found("i-1", running, Optional.of(ssh).filter(_ -> running), Optional.empty(), Entries.NONE);
             return Optional.of(host).filter(_ -> tag.owner().equals(owner));

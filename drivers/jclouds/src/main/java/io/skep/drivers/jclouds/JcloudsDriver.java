@@ -77,6 +77,11 @@ public final class JcloudsDriver implements Driver {
     }
 
     @Override
+    public boolean exposesHostKey() {
+        return true;
+    }
+
+    @Override
     public Schema settings() {
         return JcloudsSettings.SCHEMA;
     }

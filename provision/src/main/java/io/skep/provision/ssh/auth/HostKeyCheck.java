@@ -147,7 +147,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
     private String trustSource() {
         return switch (endpoint.trust()) {
             case HostTrust.KnownHosts(Path file) -> file.toString();
-            case HostTrust.PublicKey _ -> "the stored host key";
+            case HostTrust.PublicKey _, HostTrust.EitherKey _ -> "the stored host key";
             case HostTrust.Fingerprint _ -> "the topology";
         };
     }
@@ -166,9 +166,9 @@ public final class HostKeyCheck implements HostKeyVerifier {
                 yield "run: " + (knownKeys.isEmpty() ? "" : "ssh-keygen -f " + quoted + " -R '" + name + "'; ")
                         + "ssh-keyscan -p " + endpoint.port() + " " + endpoint.address() + " >> " + quoted;
             }
-            case HostTrust.PublicKey _ ->
-                "correct host_key in the topology. If the topology has none, skep generated the key with the host; run:"
-                        + " skep apply -replace=host." + host;
+            case HostTrust.PublicKey _, HostTrust.EitherKey _ ->
+                "correct host_key in the topology. If the state was recovered, see docs/guides/state.md#host-keys-after-a-recovery."
+                        + " Otherwise, skep generated the key with the host; run: skep apply -replace=host." + host;
             case HostTrust.Fingerprint _ -> "update host_fingerprint in the topology";
         };
     }
@@ -176,6 +176,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
     private static List<KnownKey> loadKnownKeys(Endpoint endpoint) {
         return switch (endpoint.trust()) {
             case HostTrust.PublicKey(String line) -> List.of(fromLine(line));
+            case HostTrust.EitherKey(String current, String next) -> List.of(fromLine(current), fromLine(next));
             case HostTrust.Fingerprint(String text) ->
                 List.of(new KnownKey(text, Optional.empty(), "the fingerprint in the topology", Marker.HOST));
             case HostTrust.KnownHosts(Path file) -> fromFile(file, endpoint);

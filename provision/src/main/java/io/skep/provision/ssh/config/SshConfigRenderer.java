@@ -53,7 +53,8 @@ public record SshConfigRenderer(
         appendCredentials(text, endpoint.credentials());
         jumpAlias(name, endpoint).ifPresent(jump -> appendProxy(text, jump));
         switch (endpoint.trust()) {
-            case HostTrust.PublicKey _ -> appendOption(text, "UserKnownHostsFile", SshSyntax.path(knownHosts));
+            case HostTrust.PublicKey _, HostTrust.EitherKey _ ->
+                appendOption(text, "UserKnownHostsFile", SshSyntax.path(knownHosts));
             case HostTrust.KnownHosts(Path known) -> appendOption(text, "UserKnownHostsFile", SshSyntax.path(known));
             case HostTrust.Fingerprint _ -> {}
         }
@@ -97,7 +98,12 @@ public record SshConfigRenderer(
     }
 
     private static void appendHostKey(StringBuilder text, Endpoint endpoint) {
-        if (endpoint.trust() instanceof HostTrust.PublicKey(String line)) {
+        List<String> lines = switch (endpoint.trust()) {
+            case HostTrust.PublicKey(String line) -> List.of(line);
+            case HostTrust.EitherKey(String current, String next) -> List.of(current, next);
+            case HostTrust.KnownHosts _, HostTrust.Fingerprint _ -> List.of();
+        };
+        for (String line : lines) {
             text.append(SshSyntax.requireSingleLine(
                             knownHostsName(endpoint) + ' ' + line.strip().replace('\t', ' ')))
                     .append('\n');

@@ -1,0 +1,39 @@
+package io.skep.drivers.host;
+
+import io.skep.drivers.HostKeyReplacement;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.Optional;
+
+/** Makes a host present the key of {@link GenerateHostKey}, and stops trusting the key from its user data. */
+public record ActivateHostKey(Address address, String name) implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Switch " + name + " to its new SSH host key";
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> key = HostKeyStage.nextKey(context.outputs(address));
+        if (key.isEmpty()) {
+            return Entries.NONE;
+        }
+        new HostKeyReplacement(name, context.connect(address)).activate(key.get());
+        new LocalHostKeys(context.directory(), context.dataDirectory()).save(name, context.outputs(address), key.get());
+        return HostKeyStage.replaced(Entries.NONE, key.get());
+    }
+}

@@ -1,0 +1,87 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.remote.HostTrust;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * How far the replacement of an {@linkplain io.skep.drivers.Driver#exposesHostKey exposed host key} has come. The
+ * driver knows only the first key, so the stage and the trusted keys are outputs in the state.
+ */
+enum HostKeyStage {
+    /** The first key is trusted. This adds no output, so that saved plans of earlier releases do not become stale. */
+    FIRST(""),
+    /**
+     * The state was lost, so the key may have been replaced with an unknown one. Only keys that the user has verified
+     * are trusted.
+     */
+    UNVERIFIED("unverified"),
+    /** The new key exists, and the host presents either key. */
+    GENERATED("generated"),
+    /** Only the new key is trusted. */
+    REPLACED("replaced");
+
+    private static final String OUTPUT = "host_key_stage";
+    private static final String KEY = "host_key";
+    private static final String NEXT_KEY = "next_host_key";
+    private static final String KNOWN_HOSTS = "known_hosts";
+
+    private final String storedName;
+
+    HostKeyStage(String storedName) {
+        this.storedName = storedName;
+    }
+
+    static HostKeyStage of(Entries outputs) {
+        String name = Values.textOf(outputs, OUTPUT).orElse("");
+        return Arrays.stream(values())
+                .filter(stage -> stage.storedName.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown " + OUTPUT + " in the state: " + name));
+    }
+
+    /** Returns the outputs that a driver reported, with the keys that the state trusts for the same machine. */
+    static Entries keepTrust(Entries reported, Entries stored) {
+        if (of(stored) == FIRST) {
+            return reported;
+        }
+        if (!reported.get("id").equals(stored.get("id"))) {
+            return reported.with(OUTPUT, Value.NOTHING).with(NEXT_KEY, Value.NOTHING);
+        }
+        return reported.with(OUTPUT, stored.get(OUTPUT))
+                .with(KEY, stored.get(KEY))
+                .with(NEXT_KEY, stored.get(NEXT_KEY))
+                .with(KNOWN_HOSTS, stored.get(KNOWN_HOSTS));
+    }
+
+    /** Returns the outputs with a {@code known_hosts} file in place of the first key. */
+    static Entries unverified(Entries outputs, String file) {
+        return UNVERIFIED.trusting(outputs, Value.NOTHING, Value.NOTHING).with(KNOWN_HOSTS, Values.text(file));
+    }
+
+    /** Returns the outputs that record a generated key. */
+    static Entries generated(HostTrust.EitherKey keys, Entries stored) {
+        String current = Values.textOf(stored, KEY).orElse(keys.current());
+        return GENERATED.trusting(Entries.NONE, Values.text(current), Values.text(keys.next()));
+    }
+
+    /** Returns the key that was generated but is not known to be active yet. */
+    static Optional<String> nextKey(Entries outputs) {
+        return Values.textOf(outputs, NEXT_KEY);
+    }
+
+    /** Returns the outputs with the new key as the only trusted one. */
+    static Entries replaced(Entries outputs, String key) {
+        return REPLACED.trusting(outputs, Values.text(key), Value.NOTHING);
+    }
+
+    private Entries trusting(Entries outputs, Value key, Value nextKey) {
+        return outputs.with(OUTPUT, Values.text(storedName))
+                .with(KEY, key)
+                .with(NEXT_KEY, nextKey)
+                .with(KNOWN_HOSTS, Value.NOTHING);
+    }
+}

@@ -1,0 +1,99 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.core.format.AtomicFile;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * What the data directory knows about replaced host keys. A cloud knows only a host's first key, so these files stand
+ * in for a state that was lost or rolled back.
+ *
+ * @param directory the topology's directory
+ */
+record LocalHostKeys(Path directory, Path dataDirectory) {
+
+    /** Records the public key that the host with these outputs presents from now on. */
+    void save(String name, Entries outputs, String publicKey) {
+        Path file = file(name);
+        try {
+            Files.createDirectories(file.getParent());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create " + file.getParent(), e);
+        }
+        AtomicFile.write(file, (prefix(outputs) + publicKey + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    void delete(String name) {
+        try {
+            Files.deleteIfExists(file(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + file(name), e);
+        }
+    }
+
+    /**
+     * Returns a host's outputs with the best key that is known for it.
+     *
+     * @param inState whether the key in the outputs comes from the state, and not only from the driver
+     */
+    Entries trust(String name, Entries outputs, boolean inState) {
+        if (HostKeyStage.of(outputs) == HostKeyStage.REPLACED) {
+            return outputs;
+        }
+        try {
+            Optional<String> saved = savedKey(name, outputs);
+            if (saved.isPresent()) {
+                return HostKeyStage.replaced(outputs, saved.get());
+            }
+            // A directory that created hosts would have the record if their keys had been replaced.
+            boolean mayBeReplaced = !inState && !Files.isDirectory(dataDirectory.resolve(GeneratedKeys.SSH));
+            if (HostKeyStage.of(outputs) == HostKeyStage.FIRST && (mayBeReplaced || isVerifiedByUser(outputs))) {
+                return HostKeyStage.unverified(
+                        outputs,
+                        new LocalPaths(directory)
+                                .toPortable(verifiedKeys().toAbsolutePath().toString()));
+            }
+            return outputs;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the SSH host key of " + name + " in " + dataDirectory, e);
+        }
+    }
+
+    private Optional<String> savedKey(String name, Entries outputs) throws IOException {
+        String text = Files.exists(file(name)) ? Files.readString(file(name)) : "";
+        return text.startsWith(prefix(outputs))
+                ? Optional.of(text.substring(prefix(outputs).length()).strip())
+                : Optional.empty();
+    }
+
+    private boolean isVerifiedByUser(Entries outputs) throws IOException {
+        KnownHostsFile file = KnownHostsFile.read(verifiedKeys());
+        return Endpoint.fromOutputs(outputs)
+                .filter(ssh -> !file.linesFor(ssh.address(), ssh.port()).isEmpty())
+                .isPresent();
+    }
+
+    /** The driver's ID tells a host from an earlier one with the same name. */
+    private static String prefix(Entries outputs) {
+        return Values.textOf(outputs, "id").orElseThrow() + "\n";
+    }
+
+    private Path file(String name) {
+        return dataDirectory.resolve("host_keys").resolve(URLEncoder.encode(name, StandardCharsets.UTF_8) + ".pub");
+    }
+
+    private Path verifiedKeys() {
+        return dataDirectory.resolve("recovered_known_hosts");
+    }
+}
