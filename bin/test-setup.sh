@@ -36,30 +36,48 @@ prepare_lab() {
     case $DOCKER_HOST in unix:*) export TESTCONTAINERS_HOST_OVERRIDE=${TESTCONTAINERS_HOST_OVERRIDE:-localhost} ;; esac
 }
 
-# The Docker CLI with whose "docker stack config" stacks are compared. It is pinned, because versions read YAML differently.
-ready_reference_cli() {
-    local package=docker-cli-29.5.2-h280c20c_0 sha256=6b952a650bc9e75b03146765cad68dae96c2adc05b29485ce677bdf430826c86
-    local directory=${home:?}/target/docker-cli program
+# unpack_conda_program PACKAGE SHA256 SIZE DIRECTORY PROGRAM: puts a static program of conda-forge into DIRECTORY/bin.
+unpack_conda_program() {
+    local package=$1 sha256=$2 size=$3 directory=$4 tool
     local url=${SKEP_CONDA_FORGE:-https://conda.anaconda.org/conda-forge}/linux-64/$package.conda
     [ ! -e "$directory/$package" ] || return 0
     rm -rf "$directory"
     mkdir -p "$directory/bin"
-    if [ "$(uname -sm)" != "Linux x86_64" ]; then
-        docker stack --help | grep -q '^ *config ' || stop "the tests need docker stack config. Install Docker CLI 28 or later."
-        ln -s "$(command -v docker)" "$directory/bin/docker"
-        return
-    fi
-    for program in curl unzip zstd; do
-        command -v "$program" >/dev/null 2>&1 || install_packages "A tool that downloads or unpacks the Docker CLI" "$program" ca-certificates
+    for tool in curl unzip zstd; do
+        command -v "$tool" >/dev/null 2>&1 || install_packages "A tool that downloads or unpacks $package" "$tool" ca-certificates
     done
-    say "downloading $package (9 MB) from conda-forge into $directory"
+    say "downloading $package ($size) from conda-forge into $directory"
     curl --fail --location --silent --show-error --retry 3 --output "$directory/download" "$url" ||
         stop "cannot download $url. Run the command again."
     [ "$(sha256sum <"$directory/download" | cut -d ' ' -f 1)" = "$sha256" ] || stop "the checksum of $url is not $sha256."
-    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" bin/docker ||
+    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" "bin/$5" ||
         stop "cannot unpack $directory/download."
     rm "$directory/download"
     touch "$directory/$package"
+}
+
+# The Docker CLI with whose "docker stack config" stacks are compared. It is pinned, because versions read YAML differently.
+ready_reference_cli() {
+    local directory=${home:?}/target/docker-cli
+    if [ "$(uname -sm)" = "Linux x86_64" ]; then
+        unpack_conda_program docker-cli-29.5.2-h280c20c_0 6b952a650bc9e75b03146765cad68dae96c2adc05b29485ce677bdf430826c86 "9 MB" "$directory" docker
+    else
+        docker stack --help | grep -q '^ *config ' || stop "the tests need docker stack config. Install Docker CLI 28 or later."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v docker)" "$directory/bin/docker"
+    fi
+}
+
+# SeaweedFS, a real S3 server.
+ready_s3_server() {
+    local directory=${home:?}/target/seaweedfs
+    if [ "$(uname -sm)" = "Linux x86_64" ]; then
+        unpack_conda_program seaweedfs-4.18-hfc2019e_0 9267bfd6eaa3b3c0fd8278f28cca98b8f63c8593b1ab02b309aad26043445288 "77 MB" "$directory" weed
+    else
+        command -v weed >/dev/null 2>&1 || stop "the tests need weed. Install SeaweedFS 4.18 or later."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v weed)" "$directory/bin/weed"
+    fi
 }
 
 # What nearly every test on real hosts starts from.
@@ -71,6 +89,7 @@ build_host_images() {
 # prepare_area AREA: what only the tests of that area need.
 prepare_area() {
     case $1 in
+    backends) ready_s3_server ;;
     systems)
         bin/lab-image.sh bullseye >/dev/null
         bin/scripted-image.sh sid >/dev/null

@@ -90,6 +90,9 @@
             <configuration>
               <includes>
                 <include>io/skep/plans/fake/**</include>
+                <!-- For the tests of a backend whose client is in another module. -->
+                <include>io/skep/plans/backends/remote/**</include>
+                <include>io/skep/plans/core/store/*Contract*</include>
               </includes>
             </configuration>
           </execution>

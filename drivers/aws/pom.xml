@@ -11,7 +11,7 @@
 
   <artifactId>driver-aws</artifactId>
   <name>skep driver aws</name>
-  <description>Hosts that are instances of Amazon EC2.</description>
+  <description>Hosts that are instances of Amazon EC2, and the client of the S3 state backend.</description>
 
   <dependencies>
     <!-- There when skep runs: the driver is loaded beside them. -->
@@ -28,6 +28,32 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ec2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>http-auth-aws</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>http-auth-spi</artifactId>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
@@ -158,6 +184,13 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.skep</groupId>
+          <artifactId>plans</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.skep</groupId>
           <artifactId>drivers</artifactId>

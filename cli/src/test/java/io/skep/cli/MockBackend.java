@@ -86,7 +86,7 @@ final class MockBackend implements AutoCloseable {
             exchange.getResponseHeaders().set("ETag", etag);
             if (down.getAsBoolean()) {
                 send(exchange, 503, new byte[0]);
-            } else if (path.equals(BUCKET)) {
+            } else if (BUCKET.equals(path + "/")) {
                 send(exchange, 200, listing(exchange.getRequestURI().getQuery().replaceFirst(".*prefix=", "")));
             } else if (exchange.getRequestMethod().equals("GET")) {
                 send(exchange, stored == null ? 404 : 200, stored == null ? new byte[0] : stored);
@@ -108,7 +108,7 @@ final class MockBackend implements AutoCloseable {
     private byte[] listing(String prefix) {
         return objects.keySet().stream()
                 .filter(path -> path.startsWith(BUCKET + prefix))
-                .map(path -> "<Key>" + path.substring(BUCKET.length()) + "</Key>")
+                .map(path -> "<Contents><Key>" + path.substring(BUCKET.length()) + "</Key></Contents>")
                 .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"))
                 .getBytes(StandardCharsets.UTF_8);
     }

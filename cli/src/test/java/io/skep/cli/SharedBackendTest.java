@@ -12,13 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests several checkouts of one topology that share a backend. */
+/** Tests several checkouts of one topology that share a backend. Those that use S3 need an installed skep, which has its client. */
 class SharedBackendTest {
 
     private static final String THING = "thing \"a\" { color = \"canary-red\" }\n";
@@ -57,6 +58,7 @@ class SharedBackendTest {
         return result.out();
     }
 
+    @Tag("lab")
     @Test
     void state_mv_and_rm_report_no_success_if_the_state_cannot_be_written() throws IOException {
         FakeFleetCli ann = checkout("ann", topology(NAME, "s3"));
@@ -73,6 +75,7 @@ class SharedBackendTest {
         assertThat(runSuccessfully(ann, "state", "rm", "-dry-run", "thing.a")).contains("Would remove thing.a");
     }
 
+    @Tag("lab")
     @ParameterizedTest
     @ValueSource(strings = {"http", "s3"})
     void other_checkouts_list_select_and_delete_a_workspace(String type) throws IOException {
@@ -94,6 +97,7 @@ class SharedBackendTest {
         assertThat(runSuccessfully(ann, "workspace", "list")).isEqualTo("* default\n");
     }
 
+    @Tag("lab")
     @Test
     void a_workspace_of_an_earlier_release_is_found_and_registered() throws IOException {
         // A default workspace with the key shop-staging stores what an earlier release stored for staging.
@@ -149,6 +153,7 @@ class SharedBackendTest {
         runSuccessfully(runner, "plan", "-detailed-exitcode");
     }
 
+    @Tag("lab")
     @Test
     void an_unnamed_topology_gets_no_state_under_its_directory_name() throws IOException {
         Result result = checkout("build-17", topology("", "s3")).run("apply", "-auto-approve");
@@ -158,6 +163,7 @@ class SharedBackendTest {
         assertThat(backend.paths()).isEmpty();
     }
 
+    @Tag("lab")
     @Test
     void a_state_under_a_directory_name_is_found_and_migrated() throws IOException {
         // Earlier releases stored an unnamed topology in the directory shop exactly as one named shop.
@@ -209,6 +215,7 @@ class SharedBackendTest {
         }
     }
 
+    @Tag("lab")
     @ParameterizedTest
     @ValueSource(strings = {"http", "s3"})
     void rekey_leaves_no_plaintext(String type) throws IOException {
@@ -234,6 +241,7 @@ class SharedBackendTest {
         assertThat(result.exit()).as(result.err()).isEqualTo(exit);
     }
 
+    @Tag("lab")
     @Test
     void losing_the_lock_during_an_apply_exits_with_6() throws IOException {
         FakeFleetCli ann = checkout("ann", topology(NAME, "s3"));

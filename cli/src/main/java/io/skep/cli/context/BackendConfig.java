@@ -1,5 +1,6 @@
 package io.skep.cli.context;
 
+import io.skep.drivers.registry.BundledServices;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.core.config.StateSettings;
@@ -13,9 +14,7 @@ import io.skep.plans.core.store.EncryptionKeys;
 import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.provision.tls.TopologyKeyUsage;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -55,11 +54,12 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         return settingsReader(skep, workspace).read(skep.directory(), inputs);
     }
 
-    /** Returns the settings that a backend takes from the process: environment variables, home directory and clock. */
+    /** Returns the settings that a backend takes from the process: environment variables, installation and clock. */
     static BackendType.BackendContext backendEnvironment(SkepCommand skep) {
-        Map<String, String> environment = skep.context().environment();
-        Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-        return Backends.baseContext(environment, home, skep.context().clock());
+        return Backends.baseContext(
+                skep.context().environment(),
+                BundledServices.INSTALLED,
+                skep.context().clock());
     }
 
     /** Creates the state store for this backend. */

@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +29,16 @@ import java.util.stream.Stream;
  */
 final class IsolatedDriverLoader {
 
+    /** Never closed, because a driver may load classes for as long as skep runs. */
+    private static final Map<Path, ClassLoader> LOADERS = new ConcurrentHashMap<>();
+
     private IsolatedDriverLoader() {}
+
+    /** Returns the class loader of a directory. A driver and a backend share it, so that their SDK is loaded once. */
+    static ClassLoader classLoader(String name, Path directory) {
+        return LOADERS.computeIfAbsent(
+                directory, _ -> new URLClassLoader(name, listJars(directory), new SkepOnlyClassLoader()));
+    }
 
     /**
      * Loads the driver from the jars in a directory.
@@ -35,8 +46,7 @@ final class IsolatedDriverLoader {
      * @throws UserError if they contain no driver, or a driver with another name
      */
     static Driver load(String name, Path directory) {
-        // Never closed, because the driver may load classes for as long as skep runs.
-        URLClassLoader loader = new URLClassLoader(name, listJars(directory), new SkepOnlyClassLoader());
+        ClassLoader loader = classLoader(name, directory);
         Optional<Driver> driver = withContextClassLoader(
                 loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
         if (driver.isEmpty()) {

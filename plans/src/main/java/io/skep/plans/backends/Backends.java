@@ -4,6 +4,7 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.http.HttpBackendType;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.backends.postgres.PostgresBackendType;
+import io.skep.plans.backends.remote.BackendServices;
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.BackendType.BackendContext;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
@@ -148,7 +149,7 @@ public final class Backends {
     }
 
     /** Returns a context with the environment but no backend attributes, for {@link #createStore}. */
-    public static BackendContext baseContext(Map<String, String> environment, Path home, Pace clock) {
-        return new BackendContext(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, clock);
+    public static BackendContext baseContext(Map<String, String> environment, BackendServices services, Pace clock) {
+        return new BackendContext(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, services, clock);
     }
 }

@@ -95,7 +95,8 @@ public final class RequestBudget {
                 .flatMap(value -> parseWait(value.strip(), now));
     }
 
-    private static Optional<Duration> parseWait(String value, Instant now) {
+    /** Returns the wait that a header's value asks for, if it can be read. */
+    public static Optional<Duration> parseWait(String value, Instant now) {
         if (value.matches("[0-9]{1,12}")) {
             long seconds = Long.parseLong(value);
             return Optional.of(

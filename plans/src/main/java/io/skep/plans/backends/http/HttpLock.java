@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -146,11 +147,11 @@ final class HttpLock {
     static IOException failure(String method, HttpResponse<byte[]> response, String location) {
         String message = method + " returned HTTP " + response.statusCode();
         if (HttpTransport.isTransient(response.statusCode()) || response.statusCode() == 423) {
-            return new IOException(message);
+            return RemoteBackend.transientFailure(message, response.headers().firstValue("retry-after"), Instant.now());
         }
         throw new UserError("The server at " + location + " rejected the request: " + message
                 + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and"
-                + " SKEP_HTTP_PASSWORD).");
+                + " SKEP_HTTP_PASSWORD)." + (response.statusCode() == 401 ? " A token may have expired." : ""));
     }
 
     private Map<String, String> jsonHeaders() {

@@ -38,7 +38,12 @@ final class LockInfo {
         }
         ObjectNode info = JsonNodeFactory.instance.objectNode();
         info.put("ID", lock.id()).put("Operation", lock.operation());
-        info.put("Info", lock.process().map(LockInfo::toJson).orElse("")).put("Who", lock.user());
+        info.put(
+                        "Info",
+                        lock.process()
+                                .map(process -> toJson(process, lock.id()))
+                                .orElse(""))
+                .put("Who", lock.user());
         info.put("Version", "skep").put("Created", Instant.now().toString()).put("Path", "");
         return info.toString().getBytes(StandardCharsets.UTF_8);
     }
@@ -46,17 +51,22 @@ final class LockInfo {
     /** Parses the response body of a rejected lock request. */
     static ServerLock parse(byte[] body) {
         JsonNode info = parseOrEmpty(new String(body, StandardCharsets.UTF_8));
+        String id = fieldOrUnknown(info, "ID");
+        JsonNode process = parseOrEmpty(fieldOrUnknown(info, "Info"));
+        // GitLab stores only the ID, the user and the time. It fills the other fields from the rejected request.
+        boolean echoed = !process.path("lock").asString(id).equals(id);
         return new ServerLock(
-                fieldOrUnknown(info, "ID"),
+                id,
                 fieldOrUnknown(info, "Operation"),
                 fieldOrUnknown(info, "Who"),
                 fieldOrUnknown(info, "Created"),
-                parseProcess(parseOrEmpty(fieldOrUnknown(info, "Info"))));
+                echoed ? Optional.empty() : parseProcess(process));
     }
 
-    private static String toJson(ProcessIdentity process) {
+    private static String toJson(ProcessIdentity process, String lockId) {
         return JsonNodeFactory.instance
                 .objectNode()
+                .put("lock", lockId)
                 .put("host", process.machineName())
                 .put("machine", process.machineId())
                 .put("boot", process.bootId())

@@ -3,7 +3,6 @@ package io.skep.plans.backends.remote;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,14 +32,14 @@ public interface BackendType {
      *
      * @param topology the topology's name, with the workspace's name appended outside the default workspace
      * @param workspace the workspace's name, or {@code default}
-     * @param home the user's home directory
+     * @param services where a backend finds a client that is not on the class path
      */
     record BackendContext(
             Map<String, String> attributes,
             String topology,
             String workspace,
             Map<String, String> environment,
-            Path home,
+            BackendServices services,
             Pace clock) {
         public BackendContext {
             attributes = Map.copyOf(attributes);
@@ -49,7 +48,7 @@ public interface BackendType {
 
         /** Returns a context for the given block, topology and workspace in the same environment. */
         public BackendContext withBlock(Map<String, String> block, String topologyName, String workspaceName) {
-            return new BackendContext(block, topologyName, workspaceName, environment, home, clock);
+            return new BackendContext(block, topologyName, workspaceName, environment, services, clock);
         }
 
         /**

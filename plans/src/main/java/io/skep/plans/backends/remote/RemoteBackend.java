@@ -2,7 +2,10 @@ package io.skep.plans.backends.remote;
 
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.ServerLock;
+import io.skep.plans.http.RequestBudget;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,6 +45,14 @@ public interface RemoteBackend {
     /** Removes entries, ignoring names that do not exist. */
     void remove(Collection<String> names) throws IOException;
 
+    /**
+     * Returns whether the server has made this name a directory, because longer names start with it and a slash. Such
+     * a server cannot store an entry under the name itself.
+     */
+    default boolean isDirectory(String name) throws IOException {
+        return false;
+    }
+
     /** See {@link Backend#tryProcessLock}. */
     default Optional<Backend.ProcessLock> tryProcessLock(String name) throws IOException {
         return Optional.of(() -> {});
@@ -60,6 +71,30 @@ public interface RemoteBackend {
     /** See {@link Backend#release}. */
     default void release(ServerLock lock) throws IOException {
         throw new IllegalStateException(location() + " has no server lock");
+    }
+
+    /** Returns the failure for a response that may be retried, given its {@code Retry-After} header. */
+    static IOException transientFailure(String message, Optional<String> retryAfter, Instant now) {
+        return retryAfter
+                .flatMap(value -> RequestBudget.parseWait(value.strip(), now))
+                .<IOException>map(wait -> new ThrottledException(message, wait))
+                .orElseGet(() -> new IOException(message));
+    }
+
+    /** The server has refused a request, and said how long to wait before the next attempt. */
+    final class ThrottledException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final Duration requestedWait;
+
+        ThrottledException(String message, Duration requestedWait) {
+            super(message);
+            this.requestedWait = requestedWait;
+        }
+
+        Duration requestedWait() {
+            return requestedWait;
+        }
     }
 
     /** Another process holds the server's lock. A later attempt may succeed. */

@@ -29,12 +29,18 @@ import java.util.UUID;
  * retry the part's content shows who wrote it.
  */
 public final class RemoteBackendAdapter implements Backend {
+    /** The part that replaces all numbered ones, on a server that cannot store an entry next to its parts. */
+    public static final String REWRITTEN_PART = "rewritten";
+
     private static final int PART_NUMBER_DIGITS = 9;
     private static final int MAX_PART_READS = 4;
 
     /** About half a minute in total. */
     private static final RetryPolicy RETRY_POLICY =
             RetryPolicy.ofAttempts(6, Duration.ofSeconds(1)).exponential();
+
+    /** The longest that one request waits in total at the server's request. Such a wait cannot be interrupted. */
+    private static final Duration MAX_REQUESTED_WAIT = Duration.ofMinutes(5);
 
     private final RemoteBackend remote;
     private final Pace clock;
@@ -71,7 +77,11 @@ public final class RemoteBackendAdapter implements Backend {
     public Optional<byte[]> read(String name) {
         return withRetries(() -> {
             Optional<byte[]> whole = remote.read(name);
-            return whole.isPresent() ? whole : concatenate(readParts(name), name);
+            if (whole.isPresent()) {
+                return whole;
+            }
+            SortedMap<String, byte[]> parts = readParts(name);
+            return Optional.ofNullable(parts.get(rewrittenName(name))).or(() -> concatenate(parts, name));
         });
     }
 
@@ -79,7 +89,7 @@ public final class RemoteBackendAdapter implements Backend {
     private SortedMap<String, byte[]> readParts(String name) throws IOException {
         SortedMap<String, byte[]> parts = remote.readAll(name + "/");
         for (int reads = 1; reads < MAX_PART_READS && !parts.isEmpty(); reads++) {
-            if (parts.containsKey(partName(name, parts.size() - 1))) {
+            if (parts.containsKey(partName(name, parts.size() - 1)) || parts.containsKey(rewrittenName(name))) {
                 return parts;
             }
             parts = remote.readAll(name + "/");
@@ -118,18 +128,26 @@ public final class RemoteBackendAdapter implements Backend {
 
     @Override
     public void put(String name, byte[] content) {
-        withRetries(() -> {
-            remote.put(name, content);
-            return true;
+        putWhole(name, content);
+    }
+
+    /** Stores the content as one entry, which readers prefer to any parts, and returns that entry's name. */
+    private String putWhole(String name, byte[] content) {
+        return withRetries(() -> {
+            String target = remote.isDirectory(name) ? rewrittenName(name) : name;
+            remote.put(target, content);
+            return target;
         });
     }
 
     @Override
     public void rewrite(String name, byte[] content) {
-        put(name, content);
+        String target = putWhole(name, content);
         // Readers prefer the whole entry, but the parts still hold the old content.
         withRetries(() -> {
-            remote.remove(remote.list(name + "/").reversed());
+            remote.remove(remote.list(name + "/").reversed().stream()
+                    .filter(part -> !part.equals(target))
+                    .toList());
             return true;
         });
     }
@@ -179,6 +197,10 @@ public final class RemoteBackendAdapter implements Backend {
     @Override
     public Optional<ProcessLock> tryProcessLock(String name) {
         return withRetries(() -> remote.tryProcessLock(name));
+    }
+
+    private static String rewrittenName(String name) {
+        return name + "/" + REWRITTEN_PART;
     }
 
     private static String partName(String name, int number) {
@@ -254,19 +276,40 @@ public final class RemoteBackendAdapter implements Backend {
 
     private <T> T retry(Uninterruptible.IoTask<T> request) throws IOException {
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
+        Duration waitLeft = MAX_REQUESTED_WAIT;
         try {
             while (true) {
                 try {
                     return request.call();
                 } catch (IOException e) {
-                    if (!backoff.awaitNext()) {
+                    if (backoff.isExhausted()) {
                         throw e;
+                    } else if (e instanceof RemoteBackend.ThrottledException throttled) {
+                        waitLeft = waitAsRequested(throttled, waitLeft);
                     }
+                    backoff.awaitNext();
                 }
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException("the thread for backend requests was interrupted unexpectedly", e);
         }
+    }
+
+    /** Waits as long as the server asks, and returns how much longer this request may still wait. */
+    private Duration waitAsRequested(RemoteBackend.ThrottledException throttled, Duration waitLeft)
+            throws InterruptedException {
+        Duration wait = throttled.requestedWait();
+        if (wait.compareTo(waitLeft) > 0) {
+            throw new UncheckedIOException(
+                    "Cannot reach the state in " + location() + ": " + reason(throttled)
+                            + ". The server asks for a wait of " + wait.toSeconds()
+                            + "s. Run the command again after that.",
+                    throttled);
+        } else if (!wait.isPositive()) {
+            return waitLeft;
+        }
+        clock.pause(wait);
+        return waitLeft.minus(wait);
     }
 
     private static String reason(IOException e) {

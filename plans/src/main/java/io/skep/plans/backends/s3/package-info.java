@@ -1,4 +1,4 @@
-/** The S3 state backend, for Amazon S3 and any compatible server that honors {@code If-None-Match}. */
+/** The {@code s3} backend's block. Its client uses the AWS SDK, and therefore ships with the {@code aws} driver. */
 @NullMarked
 package io.skep.plans.backends.s3;
 

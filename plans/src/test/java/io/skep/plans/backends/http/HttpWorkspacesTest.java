@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.NoServices;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.model.ResourceTypes;
@@ -35,7 +36,7 @@ class HttpWorkspacesTest {
                 settings,
                 directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.baseContext(Map.of("SKEP_HTTP_TOKEN", "token"), directory, new EagerPace()));
+                Backends.baseContext(Map.of("SKEP_HTTP_TOKEN", "token"), new NoServices(), new EagerPace()));
     }
 
     @Test

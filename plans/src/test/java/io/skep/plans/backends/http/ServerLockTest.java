@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,33 @@ class ServerLockTest {
             }
 
             assertThat(leases.holder()).isEmpty();
+            assertThat(server.isLocked()).isFalse();
+        }
+    }
+
+    @Test
+    void recognizes_its_own_lock_on_gitlab_after_lost_responses() throws IOException {
+        try (StateServer server = new StateServer(false, true)) {
+            server.imitatesGitLab = true;
+            server.failLocking(1, 1);
+
+            assertThat(backend(server).create("state-0.json", new byte[] {1})).isTrue();
+            assertThat(server.isLocked()).isFalse();
+        }
+    }
+
+    @Test
+    void does_not_take_gitlabs_echo_of_its_request_for_the_holder() throws IOException {
+        try (StateServer server = new StateServer(false, true)) {
+            server.imitatesGitLab = true;
+            lockAs(server, new ProcessIdentity("runner", "another-machine", "boot", "ids", 7, 1));
+            Leases leases = store(server).leases();
+
+            ServerLock stale = leases.serverLock().orElseThrow();
+
+            assertThat(stale.id()).isEqualTo("stale-id");
+            assertThat(stale.process()).isEmpty();
+            leases.forceUnlock(stale);
             assertThat(server.isLocked()).isFalse();
         }
     }

@@ -31,6 +31,11 @@ final class StateServer implements AutoCloseable {
     private int failingUnlocks;
     private int lostLockResponses;
     boolean describesLocks = true;
+    /** Locks by POST and DELETE on {@code /lock}, and describes a conflict with some fields of the rejected request. */
+    boolean imitatesGitLab;
+
+    private final Deque<String> throttledMethods = new ArrayDeque<>();
+    private String retryAfter = "";
 
     StateServer(boolean sendsEtags, boolean supportsLocking) throws IOException {
         this.sendsEtags = sendsEtags;
@@ -43,6 +48,9 @@ final class StateServer implements AutoCloseable {
 
     HttpSettings settings() {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/shop");
+        if (imitatesGitLab) {
+            return new HttpSettings(address, Optional.of(URI.create(address + "/lock")), "POST", "DELETE", "POST");
+        }
         return new HttpSettings(
                 address, supportsLocking ? Optional.of(address) : Optional.empty(), "LOCK", "UNLOCK", "POST");
     }
@@ -52,6 +60,12 @@ final class StateServer implements AutoCloseable {
         for (int code : codes) {
             failures.add(code);
         }
+    }
+
+    /** Responds with 429 and a {@code Retry-After} header to the next request with each of these methods, in turn. */
+    synchronized void throttle(String wait, String... methods) {
+        retryAfter = wait;
+        throttledMethods.addAll(List.of(methods));
     }
 
     synchronized void setDocument(String text) {
@@ -90,7 +104,17 @@ final class StateServer implements AutoCloseable {
             send(exchange, 401, new byte[0]);
             return;
         }
-        switch (exchange.getRequestMethod()) {
+        String method = exchange.getRequestMethod();
+        if (imitatesGitLab && exchange.getRequestURI().getPath().endsWith("/lock")) {
+            method = Map.of("POST", "LOCK", "DELETE", "UNLOCK").getOrDefault(method, "");
+        }
+        if (method.equals(throttledMethods.peek())) {
+            throttledMethods.remove();
+            exchange.getResponseHeaders().set("Retry-After", retryAfter);
+            send(exchange, 429, new byte[0]);
+            return;
+        }
+        switch (method) {
             case "GET" -> get(exchange);
             case "POST" -> post(exchange, body);
             case "LOCK" -> lock(exchange, new String(body, StandardCharsets.UTF_8));
@@ -146,7 +170,10 @@ final class StateServer implements AutoCloseable {
     }
 
     private void lock(HttpExchange exchange, String info) throws IOException {
-        if (holder.isPresent()) {
+        if (holder.isPresent() && imitatesGitLab) {
+            String echo = info.replaceFirst("\"ID\":\"[^\"]*\"", "\"ID\":\"" + holder.get() + "\"");
+            send(exchange, 409, echo.getBytes(StandardCharsets.UTF_8));
+        } else if (holder.isPresent()) {
             send(exchange, 423, (describesLocks ? holderInfo : "locked").getBytes(StandardCharsets.UTF_8));
         } else {
             holdLock(info);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.NoServices;
 import io.skep.plans.failure.UserError;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class PostgresSettingsTest {
         String topology = workspace.equals("default") ? "shop" : "shop-" + workspace;
         return new PostgresBackendType()
                 .createBackend(new BackendType.BackendContext(
-                        attributes, topology, workspace, Map.of(), Path.of(""), new EagerPace()))
+                        attributes, topology, workspace, Map.of(), new NoServices(), new EagerPace()))
                 .location();
     }
 

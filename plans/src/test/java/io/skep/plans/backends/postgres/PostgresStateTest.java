@@ -16,6 +16,8 @@ import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateCodec;
 import io.skep.plans.core.store.StateStoreContract;
 import io.skep.plans.failure.StateLockedException;
+import io.skep.plans.failure.UserError;
+import java.io.IOException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -91,6 +93,31 @@ class PostgresStateTest extends StateStoreContract {
                 store().lock("apply", Duration.ofMinutes(5)).close();
             }
         }
+    }
+
+    @Test
+    void a_connection_limit_can_be_retried_but_an_expired_password_cannot() throws Exception {
+        PostgresSettings settings =
+                new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/postgres", "skep", state);
+        PostgresSession admin = new PostgresSession(
+                settings,
+                PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
+        admin.execute(connection -> {
+            try (Statement statement = connection.createStatement()) {
+                return statement.execute("CREATE USER limited PASSWORD 'fixture' CONNECTION LIMIT 0;"
+                        + " CREATE USER expired PASSWORD 'fixture' VALID UNTIL '2000-01-01'");
+            }
+        });
+        admin.close();
+
+        assertThatThrownBy(() ->
+                        new PostgresBackend(settings, Map.of("PGUSER", "limited", "PGPASSWORD", "fixture")).list(""))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("too many connections");
+        assertThatThrownBy(() ->
+                        new PostgresBackend(settings, Map.of("PGUSER", "expired", "PGPASSWORD", "fixture")).list(""))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("PGPASSWORD");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.skep.plans.backends.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.store.Backend;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,6 +95,30 @@ public abstract class RemoteBackendContract {
         assertThat(backend.read("free-1")).isEmpty();
         assertThat(backend.list("free-1")).isEmpty();
         assertThat(backend.create("free-1", bytes("x"))).isTrue();
+    }
+
+    @Test
+    void an_entry_in_parts_is_read_rewritten_and_cleared() throws Exception {
+        RemoteBackend remote = newClient();
+        Backend backend = new RemoteBackendAdapter(remote, new EagerPace());
+        try (Backend.Appender appender = backend.createAppendable("journal-1").orElseThrow()) {
+            appender.append(bytes("old "));
+            appender.append(bytes("content"));
+        }
+        assertThat(remote.read("journal-1")).isEmpty();
+        assertThat(backend.read("journal-1")).hasValue(bytes("old content"));
+
+        backend.put("journal-1", bytes("copy"));
+        assertThat(backend.read("journal-1")).hasValue(bytes("copy"));
+        backend.rewrite("journal-1", bytes("first"));
+        backend.rewrite("journal-1", bytes("second"));
+        assertThat(backend.read("journal-1")).hasValue(bytes("second"));
+        assertThat(backend.names()).containsExactly("journal-1");
+        assertThat(remote.readAll("").values()).containsExactly(bytes("second"));
+
+        backend.clear();
+        assertThat(remote.list("")).isEmpty();
+        assertThat(backend.create("journal-1", bytes("new"))).isTrue();
     }
 
     @Test

@@ -1,7 +1,9 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.plans.backends.remote.RemoteBackend;
+import io.skep.plans.backends.s3.S3Settings;
 import io.skep.plans.core.format.Sha256;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,16 +19,20 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 
 /**
- * A strict mock S3 bucket. It rejects invalid signatures and stale timestamps, lists three keys per page, and honors
- * conditional writes. Tests can inject faults.
+ * A strict mock S3 bucket. It rejects unknown keys, expired sessions, stale timestamps and content that is not signed,
+ * lists three keys per page, and honors conditional writes. Tests can inject faults. {@link SeaweedBackendTest} has a
+ * server that verifies signatures.
  */
 final class StrictBucket implements AutoCloseable {
-    static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", Optional.of("session"));
+    static final Map<String, String> CREDENTIALS =
+            Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "secret", "AWS_SESSION_TOKEN", "session");
 
     private static final int PAGE_SIZE = 3;
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
@@ -36,6 +42,10 @@ final class StrictBucket implements AutoCloseable {
     private final Deque<Fault> faults = new ArrayDeque<>();
     private final List<String> requests = new ArrayList<>();
     private boolean honorsConditions = true;
+    private boolean hasDirectories;
+    private final Set<String> directories = new TreeSet<>();
+    private String session = "session";
+    private Optional<String> retryAfter = Optional.empty();
 
     /** A fault that affects one write request. */
     enum Fault {
@@ -44,7 +54,9 @@ final class StrictBucket implements AutoCloseable {
         /** The server responds with 503 and writes nothing. */
         SLOW_DOWN,
         /** The server responds with 409 although the object does not exist, as when two concurrent writes both fail. */
-        CONFLICT
+        CONFLICT,
+        /** The server responds with 400 because the content arrived too slowly. */
+        REQUEST_TIMEOUT
     }
 
     StrictBucket() throws IOException {
@@ -54,9 +66,31 @@ final class StrictBucket implements AutoCloseable {
         server.start();
     }
 
+    URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
     S3Settings settings() {
-        URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        return new S3Settings("hives", "shop one", "eu-west-1", Optional.of(address));
+        return TestBuckets.settings("hives", "shop one", address());
+    }
+
+    RemoteBackend client() {
+        return TestBuckets.client(settings(), CREDENTIALS);
+    }
+
+    /** Behaves like SeaweedFS: the parent of a key reads as an empty object, and cannot be written until it is deleted. */
+    synchronized void keepDirectories() {
+        hasDirectories = true;
+    }
+
+    /** Makes every other session token count as expired. */
+    synchronized void acceptOnlySession(String token) {
+        session = token;
+    }
+
+    /** Adds a {@code Retry-After} header to {@link Fault#SLOW_DOWN}. */
+    synchronized void askToWait(String seconds) {
+        retryAfter = Optional.of(seconds);
     }
 
     synchronized void injectFault(Fault fault) {
@@ -85,18 +119,34 @@ final class StrictBucket implements AutoCloseable {
         String path = exchange.getRequestURI().getRawPath();
         SortedMap<String, String> query = parseQuery(exchange.getRequestURI().getRawQuery());
         requests.add(exchange.getRequestMethod() + " " + path);
-        if (!hasValidSignature(exchange, path, query, body)) {
-            send(exchange, 403, "<Error><Code>SignatureDoesNotMatch</Code></Error>");
+        // On a reused connection, delayed ACKs add 40 ms to every response with a body.
+        exchange.getResponseHeaders().set("Connection", "close");
+        String authorization = header(exchange, "Authorization");
+        String token = header(exchange, "x-amz-security-token");
+        if (!authorization.contains("Credential=id/")) {
+            send(exchange, 403, "<Error><Code>InvalidAccessKeyId</Code></Error>");
+        } else if (!authorization.contains("/eu-west-1/s3/")) {
+            exchange.getResponseHeaders().set("x-amz-bucket-region", "eu-west-1");
+            send(exchange, 400, "<Error><Code>AuthorizationHeaderMalformed</Code></Error>");
+        } else if (!token.equals(session)) {
+            send(exchange, 400, "<Error><Code>ExpiredToken</Code><Message>" + token + "</Message></Error>");
+        } else if (!isRecent(header(exchange, "x-amz-date"))) {
+            send(exchange, 403, "<Error><Code>RequestTimeTooSkewed</Code></Error>");
+        } else if (!Sha256.hex(body).equals(header(exchange, "x-amz-content-sha256"))) {
+            send(exchange, 400, "<Error><Code>XAmzContentSHA256Mismatch</Code></Error>");
+        } else if (path.equals("/hives")) {
+            send(exchange, 200, listPage(query));
         } else if (!path.startsWith("/hives/")) {
             send(exchange, 404, "<Error><Code>NoSuchBucket</Code></Error>");
         } else {
             String key =
                     URLDecoder.decode(path.substring("/hives/".length()).replace("+", "%2B"), StandardCharsets.UTF_8);
             switch (exchange.getRequestMethod()) {
-                case "GET" -> get(exchange, key, query);
+                case "GET" -> get(exchange, key);
                 case "PUT" -> put(exchange, key, body);
                 case "DELETE" -> {
                     objects.remove(key);
+                    directories.remove(key);
                     send(exchange, 204, "");
                 }
                 default -> send(exchange, 405, "");
@@ -104,10 +154,10 @@ final class StrictBucket implements AutoCloseable {
         }
     }
 
-    private void get(HttpExchange exchange, String key, SortedMap<String, String> query) throws IOException {
+    private void get(HttpExchange exchange, String key) throws IOException {
         byte[] content = objects.get(key);
-        if (key.isEmpty()) {
-            send(exchange, 200, listPage(query));
+        if (directories.contains(key)) {
+            send(exchange, 200, "");
         } else if (content == null) {
             send(exchange, 404, "<Error><Code>NoSuchKey</Code></Error>");
         } else {
@@ -119,13 +169,21 @@ final class StrictBucket implements AutoCloseable {
         Fault fault = faults.poll();
         boolean mustBeAbsent = "*".equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
         if (fault == Fault.SLOW_DOWN) {
+            retryAfter.ifPresent(wait -> exchange.getResponseHeaders().set("Retry-After", wait));
             send(exchange, 503, "<Error><Code>SlowDown</Code></Error>");
+        } else if (fault == Fault.REQUEST_TIMEOUT) {
+            send(exchange, 400, "<Error><Code>RequestTimeout</Code></Error>");
         } else if (fault == Fault.CONFLICT) {
             send(exchange, 409, "<Error><Code>ConditionalRequestConflict</Code></Error>");
+        } else if (directories.contains(key)) {
+            send(exchange, 500, "<Error><Code>InternalError</Code></Error>");
         } else if (mustBeAbsent && honorsConditions && objects.containsKey(key)) {
             send(exchange, 412, "<Error><Code>PreconditionFailed</Code></Error>");
         } else {
             objects.put(key, body);
+            if (hasDirectories) {
+                directories.add(key.substring(0, key.lastIndexOf('/')));
+            }
             if (fault == Fault.RESPONSE_LOST) {
                 exchange.close();
             } else {
@@ -154,31 +212,13 @@ final class StrictBucket implements AutoCloseable {
         return xml.append("</ListBucketResult>").toString();
     }
 
-    private static boolean hasValidSignature(
-            HttpExchange exchange, String path, SortedMap<String, String> query, byte[] body) {
-        TreeMap<String, String> headers = new TreeMap<>();
-        String authorization = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
-                .orElse("");
-        String names = authorization.replaceFirst(".*SignedHeaders=", "").replaceFirst(",.*", "");
-        for (String name : names.split(";", -1)) {
-            headers.put(
-                    name,
-                    Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
-                            .orElse(""));
-        }
-        String time = headers.getOrDefault("x-amz-date", "");
-        if (!time.matches("\\d{8}T\\d{6}Z") || !Sha256.hex(body).equals(headers.remove("x-amz-content-sha256"))) {
-            return false;
-        }
-        Instant signedAt = Instant.parse(time.replaceFirst("(....)(..)(..T..)(..)(..Z)", "$1-$2-$3:$4:$5"));
-        headers.remove("x-amz-date");
-        headers.remove("x-amz-security-token");
-        String expected = new SignatureV4(CREDENTIALS, "eu-west-1")
-                .sign(exchange.getRequestMethod(), path, query, headers, body, signedAt)
-                .get("authorization");
-        return headers.containsKey("host")
-                && Duration.between(signedAt, Instant.now()).abs().compareTo(MAX_CLOCK_SKEW) < 0
-                && authorization.equals(expected);
+    private static String header(HttpExchange exchange, String name) {
+        return Optional.ofNullable(exchange.getRequestHeaders().getFirst(name)).orElse("");
+    }
+
+    private static boolean isRecent(String timestamp) {
+        Instant signedAt = Instant.parse(timestamp.replaceFirst("(....)(..)(..T..)(..)(..Z)", "$1-$2-$3:$4:$5"));
+        return Duration.between(signedAt, Instant.now()).abs().compareTo(MAX_CLOCK_SKEW) < 0;
     }
 
     private static SortedMap<String, String> parseQuery(String raw) {

@@ -1,8 +1,9 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.backends.Backends;
+import io.skep.plans.backends.remote.BackendServices;
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.encryption.StateEncryption;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +28,8 @@ class S3WorkspacesTest {
     private BackendStateStore store(StrictBucket bucket, String workspace, Map<String, String> key) {
         TreeMap<String, String> attributes = new TreeMap<>(key);
         attributes.put("bucket", bucket.settings().bucket());
-        attributes.put("region", bucket.settings().region());
-        attributes.put("endpoint", bucket.settings().address().toString());
+        attributes.put("region", "eu-west-1");
+        attributes.put("endpoint", bucket.address().toString());
         return Backends.createStore(
                 new StateSettings(
                         workspace.equals("default") ? "shop" : "shop-" + workspace,
@@ -36,16 +38,14 @@ class S3WorkspacesTest {
                         StateSettings.Encryption.NONE),
                 directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.baseContext(
-                        Map.of(
-                                "AWS_ACCESS_KEY_ID",
-                                StrictBucket.CREDENTIALS.accessKeyId(),
-                                "AWS_SECRET_ACCESS_KEY",
-                                StrictBucket.CREDENTIALS.secretAccessKey(),
-                                "AWS_SESSION_TOKEN",
-                                StrictBucket.CREDENTIALS.sessionToken().orElseThrow()),
-                        directory,
-                        new EagerPace()));
+                Backends.baseContext(StrictBucket.CREDENTIALS, new ClassPathServices(), new EagerPace()));
+    }
+
+    private static final class ClassPathServices implements BackendServices {
+        @Override
+        public <T> T load(String module, Class<T> service) {
+            return ServiceLoader.load(service).findFirst().orElseThrow();
+        }
     }
 
     @ParameterizedTest

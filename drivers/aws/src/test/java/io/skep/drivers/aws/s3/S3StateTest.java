@@ -1,4 +1,4 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +13,6 @@ import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateStoreContract;
 import io.skep.plans.failure.StateLockedException;
-import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -40,13 +39,7 @@ class S3StateTest extends StateStoreContract {
     @Override
     protected Backend backend() {
         EagerPace eagerPace = new EagerPace();
-        return new RemoteBackendAdapter(
-                new S3Backend(
-                        bucket.settings(),
-                        StrictBucket.CREDENTIALS,
-                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
-                        eagerPace),
-                eagerPace);
+        return new RemoteBackendAdapter(bucket.client(), eagerPace);
     }
 
     @ParameterizedTest

@@ -1,13 +1,10 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.StateStoreContract;
-import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,13 +36,6 @@ class MotoStateTest extends StateStoreContract {
     @Override
     protected Backend backend() {
         EagerPace eagerPace = new EagerPace();
-        S3Credentials credentials = new S3Credentials("id", "secret", Optional.empty());
-        return new RemoteBackendAdapter(
-                new S3Backend(
-                        server.settings(bucket, server.port()),
-                        credentials,
-                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
-                        eagerPace),
-                eagerPace);
+        return new RemoteBackendAdapter(server.client(bucket, server.port()), eagerPace);
     }
 }

@@ -1,10 +1,10 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
+import io.skep.plans.backends.remote.RemoteBackend;
 import io.skep.plans.backends.remote.TestProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.util.Optional;
 
 /** A running Moto S3 emulator. Moto does not verify signatures. */
 record MotoServer(Process process, int port) {
@@ -24,13 +24,12 @@ record MotoServer(Process process, int port) {
         return new MotoServer(process, port);
     }
 
-    S3Settings settings(String bucket, int endpointPort) {
+    RemoteBackend client(String bucket, int endpointPort) {
         URI address = URI.create("http://127.0.0.1:" + endpointPort);
-        return new S3Settings(bucket, "shop", "eu-west-1", Optional.of(address));
+        return TestBuckets.client(TestBuckets.settings(bucket, "shop", address), TestBuckets.keys("id", "secret"));
     }
 
     void stop() throws InterruptedException {
-
         process.descendants().forEach(ProcessHandle::destroy);
         TestProcesses.stop(process);
     }

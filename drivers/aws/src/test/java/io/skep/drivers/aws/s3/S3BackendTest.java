@@ -1,15 +1,17 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackend;
+import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.backends.remote.RemoteBackendContract;
+import io.skep.plans.backends.s3.S3Settings;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.http.JdkHttpTransport;
+import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,14 +30,9 @@ class S3BackendTest extends RemoteBackendContract {
         bucket.close();
     }
 
-    private RemoteBackend newClient(S3Settings settings, S3Credentials credentials) {
-        return new S3Backend(
-                settings, credentials, JdkHttpTransport.forBackend(Duration.ofSeconds(20)), new EagerPace());
-    }
-
     @Override
     protected RemoteBackend newClient() {
-        return newClient(bucket.settings(), StrictBucket.CREDENTIALS);
+        return bucket.client();
     }
 
     @Test
@@ -59,44 +56,58 @@ class S3BackendTest extends RemoteBackendContract {
 
     @Test
     void distinguishes_transient_failures_from_permanent_ones() throws Exception {
-        RemoteBackend depot = newClient();
-        depot.create("first", new byte[0]);
+        RemoteBackend backend = newClient();
+        backend.create("first", new byte[0]);
         for (StrictBucket.Fault fault : StrictBucket.Fault.values()) {
             bucket.injectFault(fault);
-            assertThatThrownBy(() -> depot.create("a", new byte[0]))
+            assertThatThrownBy(() -> backend.create("a", new byte[0]))
                     .as(fault.name())
                     .isInstanceOf(IOException.class);
-            depot.remove(java.util.List.of("a"));
+            backend.remove(java.util.List.of("a"));
         }
-        S3Credentials invalidCredentials = new S3Credentials("id", "CANARY", Optional.empty());
+        Map<String, String> invalidCredentials = TestBuckets.keys("nobody", "CANARY");
 
-        assertThatThrownBy(
-                        () -> newClient(bucket.settings(), invalidCredentials).list(""))
+        assertThatThrownBy(() -> TestBuckets.client(bucket.settings(), invalidCredentials)
+                        .list(""))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("SignatureDoesNotMatch")
+                .hasMessageContaining("InvalidAccessKeyId")
                 .hasMessageContaining("credentials")
                 .hasMessageNotContaining("CANARY");
     }
 
     @Test
     void does_not_treat_a_missing_bucket_as_an_empty_state() {
-        S3Settings missingBucket =
-                new S3Settings("nowhere", "", "eu-west-1", bucket.settings().endpoint());
-        RemoteBackend depot = newClient(missingBucket, StrictBucket.CREDENTIALS);
+        S3Settings missingBucket = TestBuckets.settings("nowhere", "", bucket.address());
+        RemoteBackend backend = TestBuckets.client(missingBucket, StrictBucket.CREDENTIALS);
 
-        assertThatThrownBy(() -> depot.list(""))
+        assertThatThrownBy(() -> backend.list(""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("bucket nowhere does not exist");
-        assertThatThrownBy(() -> depot.read("x"))
+        assertThatThrownBy(() -> backend.read("x"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("bucket nowhere does not exist");
     }
 
     @Test
-    void addresses_aws_buckets_by_host_name() {
-        S3Settings aws = new S3Settings("hives", "shop", "eu-west-1", Optional.empty());
+    void waits_as_long_as_the_server_asks() {
+        FakePace clock = new FakePace();
+        Instant start = clock.now();
+        bucket.askToWait("90");
+        bucket.injectFault(StrictBucket.Fault.SLOW_DOWN);
 
-        assertThat(aws.address()).hasToString("https://hives.s3.eu-west-1.amazonaws.com");
-        assertThat(aws.bucketPath() + "/" + aws.key("lock-1.json")).isEqualTo("/shop/lock-1.json");
+        assertThat(new RemoteBackendAdapter(newClient(), clock).create("state-0.json", new byte[0]))
+                .isTrue();
+        assertThat(clock.now()).isAfterOrEqualTo(start.plusSeconds(90));
+    }
+
+    @Test
+    void names_the_region_of_a_bucket_that_is_elsewhere() {
+        S3Settings elsewhere =
+                new S3Settings("hives", "", Optional.of("us-east-1"), Optional.of(bucket.address()), Optional.empty());
+
+        assertThatThrownBy(() ->
+                        TestBuckets.client(elsewhere, StrictBucket.CREDENTIALS).list(""))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("Set region = \"eu-west-1\"");
     }
 }

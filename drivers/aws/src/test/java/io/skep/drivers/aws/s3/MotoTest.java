@@ -1,10 +1,10 @@
-package io.skep.plans.backends.s3;
+package io.skep.drivers.aws.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.FaultInjectingProxy;
+import io.skep.plans.backends.remote.RemoteBackend;
 import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 @Tag("lab")
 class MotoTest extends RemoteBackendContract {
-    private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", Optional.empty());
     private static final HttpTransport TRANSPORT = JdkHttpTransport.forBackend(Duration.ofSeconds(20));
 
     private static MotoServer server;
@@ -59,15 +57,14 @@ class MotoTest extends RemoteBackendContract {
     }
 
     @Override
-    protected S3Backend newClient() {
-        return new S3Backend(server.settings(bucket, server.port()), CREDENTIALS, TRANSPORT, new EagerPace());
+    protected RemoteBackend newClient() {
+        return server.client(bucket, server.port());
     }
 
     @Test
     void an_entry_exists_after_its_response_was_lost() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
-            S3Backend proxied =
-                    new S3Backend(server.settings(bucket, proxy.port()), CREDENTIALS, TRANSPORT, new EagerPace());
+            RemoteBackend proxied = server.client(bucket, proxy.port());
             proxied.create("state-0.json", new byte[0]);
             proxy.dropNextResponse();
 
@@ -80,8 +77,7 @@ class MotoTest extends RemoteBackendContract {
 
     @Test
     void reports_a_missing_bucket() {
-        S3Backend backend =
-                new S3Backend(server.settings("nowhere", server.port()), CREDENTIALS, TRANSPORT, new EagerPace());
+        RemoteBackend backend = server.client("nowhere", server.port());
 
         assertThatThrownBy(() -> backend.list("")).isInstanceOf(UserError.class).hasMessageContaining("nowhere");
     }
