@@ -632,6 +632,11 @@
                     <dependency>io.skep:*</dependency>
                     <!-- Asked for by ELK when it runs; its own pom does not say so. -->
                     <dependency>org.eclipse.xtext:org.eclipse.xtext.xbase.lib</dependency>
+                    <!-- Loaded by name when an AWS profile needs them. -->
+                    <dependency>software.amazon.awssdk:signin</dependency>
+                    <dependency>software.amazon.awssdk:sso</dependency>
+                    <dependency>software.amazon.awssdk:ssooidc</dependency>
+                    <dependency>software.amazon.awssdk:sts</dependency>
                     <!-- Found by jclouds when it runs. -->
                     <dependency>org.apache.jclouds.provider:*</dependency>
                     <!-- Declared in every module, so that any stored record can fix its names with @JsonProperty. -->
