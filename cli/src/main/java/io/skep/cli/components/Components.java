@@ -23,6 +23,9 @@ import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateCodec;
 import io.skep.plans.expiry.ExpiryOutlivesResources;
 import io.skep.plans.expiry.ExpiryType;
+import io.skep.plans.hook.HookBlock;
+import io.skep.plans.hook.HookType;
+import io.skep.plans.hook.HooksBeforeUse;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.swarm.SwarmTypes;
@@ -56,18 +59,22 @@ public record Components(
     public static Components real() {
         List<ResourceType> types = new ArrayList<>();
         types.add(new ExpiryType());
+        types.add(new HookType());
         types.add(new HostType());
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
+
         blocks.addAll(ProvisionTypes.blocks());
         blocks.addAll(SwarmTypes.blocks());
+        blocks.add(new HookBlock());
         List<OrderRule> rules = new ArrayList<>();
         rules.add(new DistinctHosts());
         rules.add(new DataPathPortWarning());
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
+        rules.add(new HooksBeforeUse());
         rules.add(new ExpiryOutlivesResources());
         return new Components(types, blocks, rules, Components::createConnections);
     }

@@ -25,6 +25,8 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.hook.Hooks;
+import io.skep.swarm.node.drain.DrainOperations;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -85,12 +87,14 @@ public final class SwarmOperationRunner {
     }
 
     /**
-     * Executes the steps in order. Returns empty if all succeed. Otherwise returns the exit code and, unless the
+     * Executes the steps in order, with the topology's hooks. Returns empty if all succeed. Otherwise returns the exit code and, unless the
      * operation was refused, prints the command that resumes it.
      */
     public Optional<ExitCode> execute(List<Step> steps, String resumeCommand) throws InterruptedException {
         State state = session.store().load().orElseThrow();
-        Plan plan = OperationPlan.of(state, steps);
+        Plan plan = OperationPlan.of(
+                state,
+                DrainOperations.withHooks(steps, Hooks.of(loaded.topology().orElseThrow())));
         session.requireKeys(plan);
         return execute(plan, UnaryOperator.identity(), resumeCommand);
     }

@@ -1,5 +1,6 @@
 package io.skep.cli.simulation;
 
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -75,6 +76,9 @@ final class SimulatedConnection implements Connection {
 
     private Optional<CommandResult> runBuiltin(Command command) {
         return switch (command.line().split(" ", 2)[0]) {
+            case "timeout" ->
+                Optional.of(new CommandResult(0, "", ""))
+                        .filter(_ -> command.line().endsWith(RunHook.MARKER));
             case "true" -> Optional.of(new CommandResult(0, "", ""));
             case "false" -> Optional.of(new CommandResult(1, "", ""));
             case "hostname" -> Optional.of(new CommandResult(0, hostName + "\n", ""));

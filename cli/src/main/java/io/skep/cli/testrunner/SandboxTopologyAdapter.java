@@ -3,6 +3,8 @@ package io.skep.cli.testrunner;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.hook.HookType;
+import io.skep.plans.hook.Hooks;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
  * Adapts a topology to run in a test sandbox.
  *
  * <p>Resources that the topology would import are created instead, because the sandbox has nothing to import. Commands
- * that build image archives are not run. Each archive that the topology names is created as an empty archive in the
+ * that build image archives are not run, nor are hooks. Each archive that the topology names is created as an empty archive in the
  * sandbox directory.
  */
 final class SandboxTopologyAdapter {
@@ -59,6 +61,7 @@ final class SandboxTopologyAdapter {
                         resource.dependencies(),
                         resource.location());
             }
+            case HookType.KIND -> resource.withSpec(Hooks.disable(resource.spec()));
             case "engine" -> {
                 Values.textsOf(resource.spec(), "preload").forEach(this::createEmptyArchive);
                 yield resource.withSpec(withoutBundle(resource.spec()));

@@ -19,6 +19,9 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
@@ -285,7 +288,13 @@ public final class HostType implements ResourceType {
     public List<Step> planSteps(Change change, PlanContext context) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> createSteps(create.address(), create.after());
+            case Change.Create create -> {
+                List<Step> steps = new ArrayList<>(createSteps(create.address(), create.after()));
+                String reason =
+                        context.change(create.address()) instanceof Change.Replace ? RunHook.REPLACE : RunHook.CREATE;
+                steps.addAll(Hooks.of(context).steps(HookEvent.AFTER_CREATE, create.address(), reason));
+                yield steps;
+            }
             case Change.Update update -> updateSteps(update, context.isPending(update.address()));
             case Change.Delete delete -> List.of(destroyStep(delete.address(), delete.before()));
             case Change.Replace replace -> {

@@ -3,6 +3,9 @@ package io.skep.swarm.node;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -51,6 +54,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         steps.addAll(wasJoinedAsManager() ? joinAndDemoteSteps() : joinSteps());
         if (needsUpgradeCheck()) {
             steps.add(NodeUpdate.upgradeCheck(address, context));
+            steps.addAll(Hooks.of(context).steps(HookEvent.AFTER_RETURN, address, RunHook.RESTART));
         }
         return steps;
     }
@@ -63,7 +67,15 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
     }
 
     private List<Step> joinSteps() {
-        return List.of(new JoinNode(address, desired), new ApplyNodeSettings(address, desired, Entries.NONE));
+        List<Step> steps = new ArrayList<>(
+                List.of(new JoinNode(address, desired), new ApplyNodeSettings(address, desired, Entries.NONE)));
+        boolean replaced = context.change(address) instanceof Change.Replace;
+        Hooks hooks = Hooks.of(context);
+        steps.addAll(hooks.steps(HookEvent.AFTER_JOIN, address, replaced ? RunHook.REPLACE : RunHook.CREATE));
+        if (replaced && !NodeUpdate.hasAvailability(desired, "drain")) {
+            steps.addAll(hooks.steps(HookEvent.AFTER_RETURN, address, RunHook.REPLACE));
+        }
+        return steps;
     }
 
     private List<Step> joinAndDemoteSteps() {

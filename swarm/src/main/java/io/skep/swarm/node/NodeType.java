@@ -12,6 +12,9 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
@@ -238,6 +241,8 @@ public final class NodeType implements ResourceType {
         if (isManager(before)) {
             steps.add(new DemoteNode(address, swarmFate));
         }
+        String reason = context.change(address) instanceof Change.Replace ? RunHook.REPLACE : RunHook.REMOVE;
+        steps.addAll(Hooks.of(context).steps(HookEvent.BEFORE_DRAIN, address, reason));
         steps.add(new DrainNode(address));
         steps.add(new LeaveSwarm(address, swarmFate));
         steps.add(new RemoveNode(address));

@@ -3,6 +3,9 @@ package io.skep.swarm.node;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -68,6 +71,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         if (startsOutage(dependency)) {
             steps.add(new SnapshotServices(address));
             steps.addAll(unlockKeyCheck());
+            steps.addAll(hooks(HookEvent.BEFORE_DRAIN, RunHook.RESTART));
             steps.add(new DrainForUpgrade(address, UpgradePolicy.of(context).surge()));
         } else if (reloadsWithAutolock(dependency)) {
             // If the engine fails to reload its new settings, it is restarted, which locks a manager.
@@ -123,11 +127,38 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         } else if (isDemotion() && !isDemotedBeforeEngineChange(address, context)) {
             steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
+        if (hasAvailability(after, "drain") && !hasAvailability(change.before(), "drain")) {
+            steps.addAll(hooks(HookEvent.BEFORE_DRAIN, RunHook.AVAILABILITY));
+        }
         steps.add(new ApplyNodeSettings(address, after, OwnerLabels.removedLabels(change.differences())));
-        if (needsUpgradeCheck()) {
+        if (needsUpgradeCheck() || mayOweReturnHooks()) {
             steps.add(upgradeCheck(address, context));
+            steps.addAll(returnHooks(RunHook.RESTART));
+        } else if (hasAvailability(change.before(), "drain")) {
+            steps.addAll(returnHooks(RunHook.AVAILABILITY));
         }
         return steps;
+    }
+
+    private List<Step> hooks(HookEvent event, String reason) {
+        return Hooks.of(context).steps(event, change.address(), reason);
+    }
+
+    private List<Step> returnHooks(String reason) {
+        return hasAvailability(change.after(), "drain") ? List.of() : hooks(HookEvent.AFTER_RETURN, reason);
+    }
+
+    /**
+     * Returns whether an unfinished change may have stopped at a hook. The node is then checked again, which also makes
+     * the other nodes wait for it.
+     */
+    private boolean mayOweReturnHooks() {
+        return context.isPending(change.address())
+                && !returnHooks(RunHook.RESTART).isEmpty();
+    }
+
+    static boolean hasAvailability(Entries spec, String availability) {
+        return Values.textOf(spec, "availability").filter(availability::equals).isPresent();
     }
 
     /** Returns the step that checks the node at the end of an outage. */

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.cluster.UpgradePolicy;
 import io.skep.swarm.node.drain.DrainForUpgrade;
@@ -83,7 +84,7 @@ public final class DisruptionBatches implements OrderRule {
     private static void snapshotBeforeDraining(StepGraph graph, List<StepRange> batch) {
         List<Node> snapshots = batch.stream()
                 .map(StepRange::first)
-                .filter(first -> !(first.step() instanceof DrainNode))
+                .filter(first -> !(first.step() instanceof DrainNode || first.step() instanceof RunHook))
                 .toList();
         for (StepRange range : batch) {
             graph.steps(range.first().step().address()).stream()

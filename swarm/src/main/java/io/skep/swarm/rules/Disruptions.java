@@ -111,7 +111,7 @@ record Disruptions(
 
     private static StepRange rangeUntilCheck(List<Node> steps) {
         Node check = steps.stream()
-                .filter(step -> step.step() instanceof CheckUpgraded)
+                .filter(step -> Ordering.endsOutage(step.step()))
                 .reduce(steps.getLast(), (_, later) -> later);
         return new StepRange(steps.getFirst(), check);
     }

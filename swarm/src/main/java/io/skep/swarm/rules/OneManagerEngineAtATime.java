@@ -10,7 +10,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.SnapshotServices;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
@@ -183,7 +182,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .orElse(engineSteps.getFirst());
         Node last = engineSteps.getLast();
         for (Node step : nodeSteps) {
-            last = step.step() instanceof UnlockNode || step.step() instanceof CheckUpgraded ? step : last;
+            last = step.step() instanceof UnlockNode || Ordering.endsOutage(step.step()) ? step : last;
         }
         return new StepRange(first, last);
     }

@@ -5,6 +5,8 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.node.drain.CheckUpgraded;
@@ -164,7 +166,8 @@ final class Ordering {
                 || step instanceof DrainNode
                 || step instanceof LeaveSwarm
                 || step instanceof RemoveBrokenJoin
-                || step instanceof RemoveNode;
+                || step instanceof RemoveNode
+                || (isMembershipHook(step) && step.isDisruptive());
     }
 
     private static boolean isAdditionStep(Step step) {
@@ -172,6 +175,18 @@ final class Ordering {
                 || step instanceof IdentifyNode
                 || step instanceof ApplyNodeSettings
                 || step instanceof PromoteNode
-                || step instanceof RenewAddresses;
+                || step instanceof RenewAddresses
+                || (isMembershipHook(step) && !step.isDisruptive());
+    }
+
+    /** Returns whether a step is a hook around a node that joins or leaves, rather than one that stays a member. */
+    private static boolean isMembershipHook(Step step) {
+        return step instanceof RunHook hook
+                && Set.of(RunHook.CREATE, RunHook.REPLACE, RunHook.REMOVE).contains(hook.reason());
+    }
+
+    /** Returns whether a step is one of those that end a node's outage: its check, and the hooks that follow. */
+    static boolean endsOutage(Step step) {
+        return step instanceof CheckUpgraded || (step instanceof RunHook hook && hook.isFor(HookEvent.AFTER_RETURN));
     }
 }

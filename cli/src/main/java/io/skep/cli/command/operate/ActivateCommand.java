@@ -8,6 +8,9 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
@@ -51,7 +54,14 @@ public final class ActivateCommand implements Callable<Integer> {
         ReadContext context = runner.readContext(state.get());
         try {
             DrainOperations operations = DrainOperations.of(context, HostSelection.resolve(context, hosts));
-            List<Address> nodes = operations.nodesToChange("active", context);
+            List<Address> inactive = operations.nodesToChange("active", context);
+            // An earlier run may have activated a node and then failed in its hook.
+            List<Address> nodes = operations.selected().keySet().stream()
+                    .filter(node -> inactive.contains(node)
+                            || !Hooks.of(topology)
+                                    .steps(HookEvent.AFTER_RETURN, node, RunHook.AVAILABILITY)
+                                    .isEmpty())
+                    .toList();
             if (nodes.isEmpty()) {
                 runner.print(DrainCommand.subjectWithVerb(operations.selected().keySet())
                         + " already active. Nothing to do.");

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class AdoptWorkflow {
 
     private static final String HOSTS_FILE = "hosts.hcl";
-    private static final Set<String> ALLOWED_KINDS = Set.of("host", "engine", "archive", "expiry");
+    private static final Set<String> ALLOWED_KINDS = Set.of("host", "engine", "archive", "expiry", "hook");
 
     private final CommandSession session;
     private final String outputFile;

@@ -58,6 +58,14 @@ public final class PlanJson {
         priorState.ifPresent(state -> document.with("prior_state", stateDocument(state)));
         List<JsonWriter.Fields> checks = ChecksJson.of(plan);
         document.withIf(!checks.isEmpty(), "checks", checks);
+        List<?> hooks = HookRunsView.runsOf(plan).stream()
+                .map(run -> JsonWriter.object()
+                        .with("address", run.hook().toString())
+                        .with("event", run.event())
+                        .with("host", run.address().as("host").toString())
+                        .map())
+                .toList();
+        document.withIf(!hooks.isEmpty(), "hooks", hooks);
         return document.with("applyable", !plan.isEmpty())
                 .with("complete", true)
                 .with("errored", false);

@@ -70,6 +70,7 @@ public final class PlanView {
             writeLegend(plan.changes());
             out.append("skep will perform the following actions:\n\n");
             writeActions(plan);
+            writeHookRuns(plan);
             out.append(style.bold("Plan: "))
                     .append(PlanSummary.of(plan).plannedText())
                     .append(".\n");
@@ -198,5 +199,14 @@ public final class PlanView {
             }
         }
         return Collections.unmodifiableList(rows);
+    }
+
+    private void writeHookRuns(Plan plan) {
+        List<String> lines = HookRunsView.lines(plan);
+        if (!lines.isEmpty()) {
+            out.append(style.bold("Hooks that will run")).append("\n\n");
+            lines.forEach(line -> out.append("  ").append(line).append('\n'));
+            out.append('\n');
+        }
     }
 }

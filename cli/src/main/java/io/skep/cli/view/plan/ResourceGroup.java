@@ -9,6 +9,7 @@ import java.util.TreeMap;
 enum ResourceGroup {
     EXPIRY("Expiry"),
     ARCHIVES("Image archives"),
+    HOOKS("Hooks"),
     HOSTS("Hosts"),
     ENGINES("Engines"),
     SWARM("Swarm"),
@@ -44,6 +45,7 @@ enum ResourceGroup {
     static ResourceGroup forKind(String kind) {
         return switch (kind) {
             case "expiry" -> EXPIRY;
+            case "hook" -> HOOKS;
             case "host" -> HOSTS;
             case "engine" -> ENGINES;
             case "swarm", "node", "legacy_swarm" -> SWARM;

@@ -4,6 +4,9 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hook.HookEvent;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -135,5 +138,20 @@ public record DrainOperations(
         return nodes.stream()
                 .filter(node -> !excludedIds.contains(node.path("ID").asString("")))
                 .toList();
+    }
+
+    /** Returns the steps with the hooks that belong before each drain and after each activation. */
+    public static List<Step> withHooks(List<Step> steps, Hooks hooks) {
+        List<Step> all = new ArrayList<>();
+        for (Step step : steps) {
+            if (step instanceof DrainManually) {
+                all.addAll(hooks.steps(HookEvent.BEFORE_DRAIN, step.address(), RunHook.AVAILABILITY));
+            }
+            all.add(step);
+            if (step instanceof ActivateNode) {
+                all.addAll(hooks.steps(HookEvent.AFTER_RETURN, step.address(), RunHook.AVAILABILITY));
+            }
+        }
+        return all;
     }
 }

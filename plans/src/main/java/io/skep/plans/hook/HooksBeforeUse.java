@@ -1,0 +1,46 @@
+package io.skep.plans.hook;
+
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+
+/** Runs a hook only after the resources that it refers to exist, and checks the hosts that it names. */
+public final class HooksBeforeUse implements OrderRule {
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        Hooks.of(context).specs().forEach((hook, spec) -> {
+            List<Node> runs = graph.steps().stream()
+                    .filter(node ->
+                            node.step() instanceof RunHook run && run.hook().equals(hook))
+                    .toList();
+            // The hook's own step waits for its dependencies.
+            graph.steps(hook).forEach(recorded -> graph.orderAllAfter(runs, recorded));
+            SortedSet<Address> hosts = context.desiredAddresses("host");
+            Values.textOf(spec, HookBlock.RUN_ON)
+                    .map(RunHook::referencedHost)
+                    .filter(host -> !runs.isEmpty() && !hosts.contains(host))
+                    .ifPresent(host -> diagnostics.add(Diagnostic.error(
+                            "Unknown host",
+                            context.describe(hook) + " runs on " + host
+                                    + ", which will not exist. Correct \"run_on\".")));
+            if (!graph.steps(hook).isEmpty()) {
+                Values.textsOf(spec, HookBlock.HOSTS).stream()
+                        .filter(selector -> hosts.stream().noneMatch(host -> Hooks.matches(selector, host)))
+                        .forEach(selector -> diagnostics.add(Diagnostic.warning(
+                                "Hook matches no host",
+                                context.describe(hook) + " names " + selector
+                                        + ", but the topology has no such host.")));
+            }
+        });
+        return diagnostics;
+    }
+}
