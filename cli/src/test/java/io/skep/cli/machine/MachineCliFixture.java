@@ -55,6 +55,13 @@ public final class MachineCliFixture {
         return this;
     }
 
+    /** Runs subsequent commands with the given components and clock. */
+    MachineCliFixture withComponents(Components replacement, Pace time) {
+        components = () -> replacement;
+        clock = time;
+        return this;
+    }
+
     /** Runs subsequent commands as {@code skep machine} in a topology's directory. */
     MachineCliFixture withTopology(Path directory) {
         topology = Optional.of(directory);

@@ -26,8 +26,12 @@ record MockTlsEngine(HttpsServer server) implements AutoCloseable {
      * @param store a store that already has its certificates
      */
     static MockTlsEngine start(Path store) throws IOException, GeneralSecurityException {
-        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        SSLContext context = sslContext(store);
+        return start(store, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
+    }
+
+    static MockTlsEngine start(Path store, InetSocketAddress address) throws IOException, GeneralSecurityException {
+        HttpsServer server = HttpsServer.create(address, 0);
+        SSLContext context = sslContext(store, address.getAddress().getHostAddress());
         server.setHttpsConfigurator(new HttpsConfigurator(context) {
             @Override
             public void configure(HttpsParameters parameters) {
@@ -46,11 +50,10 @@ record MockTlsEngine(HttpsServer server) implements AutoCloseable {
         return new MockTlsEngine(server);
     }
 
-    private static SSLContext sslContext(Path store) throws IOException, GeneralSecurityException {
+    private static SSLContext sslContext(Path store, String address) throws IOException, GeneralSecurityException {
         StandaloneAuthority authority = new StandaloneAuthority(
                 Files.readString(store.resolve("certs/ca.pem")), Files.readString(store.resolve("certs/ca-key.pem")));
-        StandaloneAuthority.CertificateAndKey pair =
-                authority.issueServer("127.0.0.1", Duration.ofDays(1), Instant.now());
+        StandaloneAuthority.CertificateAndKey pair = authority.issueServer(address, Duration.ofDays(1), Instant.now());
         Path directory = Files.createDirectory(store.resolve("server"));
         Files.writeString(directory.resolve("cert.pem"), pair.certificate());
         Files.writeString(directory.resolve("key.pem"), pair.key());
@@ -59,7 +62,8 @@ record MockTlsEngine(HttpsServer server) implements AutoCloseable {
     }
 
     String url() {
-        return "tcp://127.0.0.1:" + server.getAddress().getPort();
+        return "tcp://" + server.getAddress().getAddress().getHostAddress() + ":"
+                + server.getAddress().getPort();
     }
 
     @Override

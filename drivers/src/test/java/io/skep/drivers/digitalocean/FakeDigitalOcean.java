@@ -2,7 +2,9 @@ package io.skep.drivers.digitalocean;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.Driver;
 import io.skep.drivers.contract.MockCloud;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -117,6 +119,16 @@ public final class FakeDigitalOcean implements MockCloud {
     @Override
     public void runMachinesOn(Guests runner) {
         guests = Optional.of(runner);
+    }
+
+    public synchronized void limitDroplets(int limit) {
+        dropletLimit = limit;
+    }
+
+    /** Returns a driver for this mock that waits in simulated time. */
+    public Driver driver() {
+        return new DigitalOceanDriver(
+                environment(), JdkHttpTransport.forCloud(Optional.empty()), faults.time, faults.time);
     }
 
     /** Adds a running Droplet without tags and its SSH key, as Docker Machine creates them. */

@@ -76,6 +76,9 @@ final class FakeKeystone {
         JsonNode project = scope.path("project");
         rejectUnknownFields(scope, Set.of("project", "domain", "system"));
         rejectUnknownFields(project, Set.of("id", "name", "domain"));
+        if (project.has("id")) {
+            return project.path("id").asString("").equals("p1");
+        }
         return project.path("name").asString("").equals("bees")
                 && project.path("domain").path("id").asString("").equals("default");
     }

@@ -2,7 +2,9 @@ package io.skep.drivers.openstack;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.Driver;
 import io.skep.drivers.contract.MockCloud;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -72,6 +74,14 @@ public final class FakeOpenStack implements MockCloud {
     @Override
     public void runMachinesOn(Guests guests) {
         this.guests = Optional.of(guests);
+    }
+
+    /** Returns a driver for this mock that waits in simulated time. */
+    public Driver driver() {
+        return new OpenStackDriver(
+                environment(),
+                JdkHttpTransport.forCloud(Optional.empty()),
+                new OpenStackTiming(faults.time, faults.time));
     }
 
     /** Adds a running server and its key pair as Docker Machine creates them, and returns the server's ID. */

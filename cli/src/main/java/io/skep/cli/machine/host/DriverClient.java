@@ -109,9 +109,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         if (state(machine) != MachineState.RUNNING) {
             throw MachineError.failed(NOT_RUNNING_MESSAGE);
         }
-        String address = address(machine);
-        return "tcp://" + (address.contains(":") ? "[" + address + "]" : address) + ":"
-                + access(machine).enginePort();
+        return access(machine).engineUrl();
     }
 
     @Override

@@ -56,6 +56,11 @@ public interface DriverMapping extends AutoCloseable {
         return true;
     }
 
+    /** Returns whether a running machine is restarted over SSH, because stopping it would change its address. */
+    default boolean restartsOverSsh() {
+        return false;
+    }
+
     /** Releases the resources that {@link #configure} acquired, such as a plugin process. */
     @Override
     default void close() {}

@@ -15,6 +15,11 @@ public record MachineAccess(String address, int port, String user, String key, i
 
     private static final int DEFAULT_SSH_PORT = 22;
 
+    /** Returns the URL that the engine listens on. */
+    String engineUrl() {
+        return "tcp://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + enginePort;
+    }
+
     /** Returns the name under which OpenSSH lists this machine in {@code known_hosts}. */
     String knownHostsName() {
         return port == DEFAULT_SSH_PORT ? address : "[" + address + "]:" + port;

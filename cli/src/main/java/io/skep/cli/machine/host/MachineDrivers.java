@@ -1,6 +1,7 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.cloud.MachineCloud;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.machine.Plugins;
 import java.io.IOException;
@@ -13,7 +14,10 @@ import java.util.Optional;
 /** Selects the driver of a machine, and connects to the machine's engine. */
 public record MachineDrivers(MachineContext context) {
 
-    /** Returns the mapping for a value of {@code --driver}. Drivers that skep implements itself take precedence over plugins. */
+    /**
+     * Returns the mapping for a value of {@code --driver}. An installed plugin takes precedence over skep's cloud drivers,
+     * but not over its other drivers.
+     */
     public DriverMapping mappingFor(String name) {
         return switch (name) {
             case VirtualBoxMapping.NAME -> new VirtualBoxMapping(context);
@@ -25,17 +29,23 @@ public record MachineDrivers(MachineContext context) {
         return switch (name) {
             case "none" -> new NoneMapping();
             case "generic" -> new GenericMapping(context);
-            default -> pluginMapping(name);
+            default -> pluginOrCloudMapping(name);
         };
     }
 
-    private DriverMapping pluginMapping(String name) {
+    private DriverMapping pluginOrCloudMapping(String name) {
         Plugins plugins = Plugins.onPath(context.commandContext().environment().getOrDefault("PATH", ""));
-        if (!plugins.isInstalled(name)) {
-            throw MachineError.failed("Driver \"" + name + "\" not found. Do you have the plugin binary"
-                    + " \"docker-machine-driver-" + name + "\" accessible in your PATH?");
+        if (plugins.isInstalled(name)) {
+            return new PluginMapping(name, context, plugins);
         }
-        return new PluginMapping(name, context, plugins);
+        return cloudMapping(name)
+                .orElseThrow(
+                        () -> MachineError.failed("Driver \"" + name + "\" not found. Do you have the plugin binary"
+                                + " \"docker-machine-driver-" + name + "\" accessible in your PATH?"));
+    }
+
+    private Optional<DriverMapping> cloudMapping(String name) {
+        return MachineCloud.named(name).map(cloud -> new CloudMapping(context, cloud));
     }
 
     /**
@@ -55,11 +65,12 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /**
-     * Returns the mapping for an existing machine. A machine that a plugin created keeps using that plugin, even if
-     * skep has a driver of the same name.
+     * Returns the mapping for an existing machine. A machine that skep's own driver created stays with that driver, even
+     * if a plugin is installed later. Any other machine uses its plugin if that is installed.
      */
     private DriverMapping mappingOfExisting(MachineConfig machine) {
-        return machine.hasLineage() ? mappingFor(machine.driverName()) : dockerMachineMapping(machine.driverName());
+        String name = machine.driverName();
+        return machine.hasLineage() ? cloudMapping(name).orElseGet(() -> mappingFor(name)) : dockerMachineMapping(name);
     }
 
     /** Returns the directory with the TLS files that the Docker client needs for the machine's engine. */

@@ -46,6 +46,12 @@ public final class MachineLifecycle {
             if (!problems.isEmpty()) {
                 throw MachineError.failed(String.join(" ", problems));
             }
+            client.run(
+                    machine,
+                    (site, _) -> driver.checkAccount(site).ifPresent(account -> {
+                        site.say("Using " + account.description());
+                        account.warnings().forEach(warning -> context.err().println("WARNING: " + warning));
+                    }));
             // Fails if the provider is unreachable or the name is taken.
             client.query(machine, driver::find);
         } catch (MachineError e) {
@@ -108,17 +114,21 @@ public final class MachineLifecycle {
 
     /**
      * Restarts the machine and waits for its engine. Uses the driver's restart operation if it has one, otherwise stops
-     * and starts the machine, and as a last resort reboots it over SSH.
+     * and starts the machine, and reboots it over SSH if that is impossible or would change its address.
      */
     public void restart() throws InterruptedException {
         if (driver instanceof Restartable restartable) {
             client.run(machine, restartable::restart);
             awaitEngine();
         } else if (driver instanceof PowerControl) {
-            if (state() == MachineState.RUNNING) {
+            if (state() != MachineState.RUNNING) {
+                start();
+            } else if (mapping.restartsOverSsh()) {
+                rebootOverSsh();
+            } else {
                 stop();
+                start();
             }
-            start();
         } else if (mapping.hasSsh()) {
             rebootOverSsh();
         } else {

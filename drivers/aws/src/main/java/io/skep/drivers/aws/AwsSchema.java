@@ -157,7 +157,12 @@ final class AwsSchema {
                 optional(
                                 "security_groups",
                                 stringList,
-                                "IDs of existing security groups, used unchanged instead of the one that skep creates.")
+                                "IDs or names of existing security groups, used unchanged instead of skep's own.")
+                        .replacing(),
+                optional(
+                                "extra_security_groups",
+                                stringList,
+                                "IDs or names of existing security groups, used unchanged in addition to skep's own.")
                         .replacing(),
                 optional(
                         "reached_by",

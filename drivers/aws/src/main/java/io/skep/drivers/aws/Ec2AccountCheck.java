@@ -43,6 +43,9 @@ final class Ec2AccountCheck {
             Ec2Region region = clients.forRegion(settings.region(), settings.text("endpoint"), site::say);
             ifAllowed("region", this::checkRegion);
             ifAllowed("zones and subnet", () -> checkSubnets(region));
+            ifAllowed(
+                    "security groups",
+                    () -> new Ec2SecurityGroups(region).resolveConfigured(settings, settings.text("vpc")));
             ifAllowed("instance_type and image", () -> checkTypeAndImage(region));
         }
         return new CloudAccount(describeAccount(credentials), warnings);

@@ -180,10 +180,12 @@ final class Ec2Hosts {
         ReentrantReadWriteLock lock = lockFor(region, tag);
         lock.readLock().lockInterruptibly();
         try {
-            List<String> configuredGroups = settings.texts("security_groups");
-            List<String> groups = configuredGroups.isEmpty()
-                    ? new Ec2SecurityGroups(region).ensure(tag, settings, placement.vpc())
-                    : configuredGroups;
+            Ec2SecurityGroups securityGroups = new Ec2SecurityGroups(region);
+            List<String> groups =
+                    new ArrayList<>(securityGroups.resolveConfigured(settings, Optional.of(placement.vpc())));
+            if (settings.texts("security_groups").isEmpty()) {
+                groups.addAll(securityGroups.ensure(tag, settings, placement.vpc()));
+            }
             return new InstanceLauncher(
                             region, tag, settings, Ec2KeyPair.of(site).ensurePublicKey())
                     .launch(placement, groups);

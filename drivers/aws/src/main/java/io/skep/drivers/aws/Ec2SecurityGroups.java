@@ -3,8 +3,10 @@ package io.skep.drivers.aws;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,30 @@ record Ec2SecurityGroups(Ec2Region region) {
                 hostGroupId,
                 IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(region, vpc) : List.of(), sharedId));
         return List.of(sharedId, hostGroupId);
+    }
+
+    /** Returns the IDs of the existing groups that the settings name. Without a VPC, a name may match in any. */
+    List<String> resolveConfigured(AwsSettings settings, Optional<String> vpc)
+            throws RemoteException, InterruptedException {
+        List<String> ids = new ArrayList<>();
+        for (String setting : List.of("security_groups", "extra_security_groups")) {
+            for (String group : settings.texts(setting)) {
+                // A group's name cannot start with the prefix of an ID.
+                ids.add(group.startsWith("sg-") ? group : idOf(setting, group, vpc));
+            }
+        }
+        return ids.stream().distinct().toList();
+    }
+
+    private String idOf(String setting, String name, Optional<String> vpc)
+            throws RemoteException, InterruptedException {
+        return list(filter("group-name", name)).stream()
+                .filter(group -> vpc.isEmpty() || vpc.get().equals(group.vpcId()))
+                .map(SecurityGroup::groupId)
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        setting + ": " + vpc.orElse(region.name()) + " has no security group named \"" + name
+                                + "\". Create it, or run `aws ec2 describe-security-groups` to list the groups."));
     }
 
     /** Returns the host's own group. */

@@ -135,6 +135,21 @@ class AwsGroupsTest {
     }
 
     @Test
+    void attaches_an_extra_group_by_its_name_and_creates_nothing_if_it_is_missing() throws Exception {
+        Map<String, Value> settings = Map.of("extra_security_groups", Values.texts(List.of(topology)));
+        assertThatThrownBy(() -> create(settings)).hasMessageContaining("has no security group named");
+        assertThat(ec2.mutations).isEmpty();
+
+        String group = account.client()
+                .createSecurityGroup(request -> request.groupName(topology).description("made by hand"))
+                .groupId();
+        create(settings);
+        assertThat(ec2.firstMutation("RunInstances"))
+                .containsEntry("NetworkInterface.1.SecurityGroupId.1", group)
+                .containsKey("NetworkInterface.1.SecurityGroupId.3");
+    }
+
+    @Test
     void reaches_a_private_host_through_its_jump_host() throws Exception {
         Found host = create(Map.of("public_address", Values.bool(false), "jump", JUMP_HOST));
 

@@ -4,6 +4,7 @@ import com.google.cloud.compute.v1.Allowed;
 import com.google.cloud.compute.v1.Denied;
 import com.google.cloud.compute.v1.Firewall;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -38,7 +39,9 @@ final class FirewallRules {
             return List.of();
         }
         FirewallRules builder = new FirewallRules(owner, settings.network());
-        builder.denyByDefault();
+        if (Values.boolOf(settings.values(), "default_deny").orElse(true)) {
+            builder.denyByDefault();
+        }
         builder.allowBetweenMembers();
         builder.allowFrom("ssh", settings.texts("ssh_from"), List.of("22"));
         builder.allowFrom("engine", settings.texts("engine_from"), List.of("2376"));

@@ -70,6 +70,10 @@ final class GoogleSchema {
                             "Whether skep connects to the private address even if there is an external one."),
                     optional("via", new Type.Reference("host"), "A host of the topology to use as a jump host."),
                     optional("firewall", BOOL, "Whether skep creates firewall rules. Default: true."),
+                    optional(
+                            "default_deny",
+                            BOOL,
+                            "Whether skep overrides the permissive rules of the default network. Default: true."),
                     optional("ssh_from", TEXT_SET, "IPv4 ranges that may connect by SSH, such as \"203.0.113.7/32\"."),
                     optional("engine_from", TEXT_SET, "IPv4 ranges that may connect to the engine's TLS port 2376."),
                     optional(

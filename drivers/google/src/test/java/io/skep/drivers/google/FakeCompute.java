@@ -104,11 +104,16 @@ public final class FakeCompute implements MockCloud, CloudFaults {
     }
 
     /** Adds a running instance without skep's labels, as Docker Machine leaves one, and its disk {@code NAME-disk}. */
-    public synchronized void addForeignMachine(String zone, String name) {
-        JsonObject instance = JsonParser.parseString("""
+    public void addForeignMachine(String zone, String name) {
+        addForeignMachine(zone, name, "192.0.2.99");
+    }
+
+    public synchronized void addForeignMachine(String zone, String name, String publicAddress) {
+        JsonObject instance =
+                JsonParser.parseString("""
                 {status: 'RUNNING', disks: [{boot: true}], tags: {items: ['docker-machine']},
-                 networkInterfaces: [{networkIP: '10.132.0.99', accessConfigs: [{natIP: '192.0.2.99'}]}]}
-                """).getAsJsonObject();
+                 networkInterfaces: [{networkIP: '10.132.0.99', accessConfigs: [{natIP: '%s'}]}]}
+                """.formatted(publicAddress)).getAsJsonObject();
         instance.addProperty("name", name);
         instance.addProperty("zone", "zones/" + zone);
         instances.byPath.put("zones/" + zone + "/instances/" + name, instance);
@@ -358,7 +363,7 @@ public final class FakeCompute implements MockCloud, CloudFaults {
     }
 
     /** Returns a driver that logs in to this mock and waits on its simulated clock. */
-    GoogleDriver driver() {
+    public GoogleDriver driver() {
         return new GoogleDriver(environment(), new Pace() {
             @Override
             public Instant now() {

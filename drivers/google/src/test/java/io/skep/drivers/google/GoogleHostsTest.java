@@ -189,6 +189,17 @@ class GoogleHostsTest {
     }
 
     @Test
+    void omits_the_deny_rule_on_request() throws Exception {
+        Map<String, Value> settings = new TreeMap<>(DEFAULT_SETTINGS);
+        settings.put("default_deny", Values.bool(false));
+        create("alpha", settings);
+        assertThat(ruleKinds()).containsExactly("members", "ssh");
+        assertThat(driver.find(sites.site(settings), sites.tag("alpha")))
+                .map(Found::ready)
+                .contains(true);
+    }
+
+    @Test
     void concurrently_created_hosts_share_rules_and_leave_nothing_when_destroyed() throws Exception {
         runConcurrently(tag -> driver.create(sites.site(DEFAULT_SETTINGS), tag));
         assertThat(compute.instances.byPath).hasSize(12);
