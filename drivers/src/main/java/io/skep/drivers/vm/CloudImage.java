@@ -3,7 +3,7 @@ package io.skep.drivers.vm;
 import io.skep.drivers.LocalMutex;
 import io.skep.drivers.Site;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.local.LocalPaths;
+import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.net.URI;
@@ -33,11 +33,7 @@ public record CloudImage(String source, Optional<String> checksum) {
      * ~/.cache/skep}.
      */
     public static Path cacheDirectory() {
-        return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .filter(directory -> !directory.isEmpty())
-                .map(Path::of)
-                .orElseGet(() -> LocalPaths.home().resolve(".cache"))
-                .resolve("skep");
+        return HomeDirectory.cacheDirectory(System.getenv());
     }
 
     /**

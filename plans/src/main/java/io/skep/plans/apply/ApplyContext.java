@@ -6,6 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,6 +42,11 @@ public interface ApplyContext extends ReadContext {
      * resumed after a crash.
      */
     String stepId();
+
+    /** Returns the directory for downloads that all of the user's topologies share, or empty if nothing may be cached. */
+    default Optional<Path> cacheDirectory() {
+        return Optional.empty();
+    }
 
     /** Reports a line of progress to the user. The line must not contain secrets. */
     @Override

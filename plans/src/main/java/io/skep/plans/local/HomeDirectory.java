@@ -13,4 +13,13 @@ public final class HomeDirectory {
         String home = environment.getOrDefault("HOME", "");
         return Path.of(home.isEmpty() ? System.getProperty("user.home") : home).toAbsolutePath();
     }
+
+    /**
+     * Returns skep's cache directory, which all of a user's topologies share: {@code skep} in XDG_CACHE_HOME, or {@code
+     * ~/.cache/skep}.
+     */
+    public static Path cacheDirectory(Map<String, String> environment) {
+        String configured = environment.getOrDefault("XDG_CACHE_HOME", "");
+        return (configured.isEmpty() ? of(environment).resolve(".cache") : Path.of(configured)).resolve("skep");
+    }
 }

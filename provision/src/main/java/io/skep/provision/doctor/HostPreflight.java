@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs the checks of {@code skep doctor} on the hosts that a plan gives an engine or joins to the swarm, and rejects a
- * plan that is certain to fail there. The checks take a few seconds, about twenty seconds if a port is blocked, and
+ * plan that is certain to fail there. The checks take about a second, twenty seconds if a port is blocked, and
  * less than two minutes if a host does not respond. {@link EnginePreflight} then checks the engine changes, which
  * includes downloading the packages of an upgrade.
  *

@@ -1,24 +1,32 @@
 package io.skep.provision.doctor;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Tests the swarm ports from every host to every other host concurrently. Takes about five seconds, or about half a
- * minute if a port is blocked.
+ * Tests the swarm ports from every host to every other host concurrently. Senders repeat their probes until
+ * the receivers exit, which they do at once if everything has arrived. A blocked port takes about half a minute.
  */
 public final class PortProbe {
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(150);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     private final List<ProbeEndpoint> endpoints;
     private final List<SwarmPort> ports;
     private final String token;
+    private final CountDownLatch receiving;
     private final Map<String, Set<String>> receiverOutput = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> senderOutput = new ConcurrentHashMap<>();
 
@@ -26,6 +34,7 @@ public final class PortProbe {
         this.endpoints = List.copyOf(endpoints);
         this.ports = List.copyOf(ports);
         this.token = token;
+        this.receiving = new CountDownLatch(endpoints.size());
     }
 
     /**
@@ -55,25 +64,8 @@ public final class PortProbe {
     private List<PortProbeResult> probe() throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (ProbeEndpoint endpoint : endpoints) {
-            List<String> portNumbers = ports.stream()
-                    .map(port -> Integer.toString(port.number()))
-                    .distinct()
-                    .toList();
-            int udpPortCount = (int)
-                    ports.stream().filter(port -> port.protocol().equals("udp")).count();
-            threads.add(startCommand(
-                    endpoint,
-                    PortScripts.receiver(token, udpPortCount * (endpoints.size() - 1), portNumbers),
-                    receiverOutput));
-            List<String> targets = endpoints.stream()
-                    .filter(other -> !other.equals(endpoint))
-                    .flatMap(other -> ports.stream()
-                            .filter(port -> other.manager() || !port.managersOnly())
-                            .map(port -> probeTarget(other, port)))
-                    .toList();
-            if (!targets.isEmpty()) {
-                threads.add(startCommand(endpoint, PortScripts.sender(token, endpoint.name(), targets), senderOutput));
-            }
+            threads.add(Thread.ofVirtual().name("receive " + endpoint.name()).start(() -> receive(endpoint)));
+            threads.add(Thread.ofVirtual().name("probe " + endpoint.name()).start(() -> send(endpoint)));
         }
         for (Thread thread : threads) {
             thread.join();
@@ -81,28 +73,84 @@ public final class PortProbe {
         List<PortProbeResult> results = new ArrayList<>();
         for (ProbeEndpoint from : endpoints) {
             for (ProbeEndpoint to : endpoints) {
-                for (SwarmPort port : ports) {
-                    if (!from.equals(to) && (to.manager() || !port.managersOnly())) {
-                        results.add(new PortProbeResult(from.name(), to.name(), port, portState(from, to, port)));
-                    }
+                for (SwarmPort port : portsBetween(from, to)) {
+                    results.add(new PortProbeResult(from.name(), to.name(), port, portState(from, to, port)));
                 }
             }
         }
         return results;
     }
 
-    private Thread startCommand(ProbeEndpoint endpoint, Command command, Map<String, Set<String>> lines) {
-        ReadOnlyConnection host = endpoint.connection();
-        return Thread.ofVirtual().name("probe " + endpoint.name()).start(() -> {
-            try {
-                lines.put(endpoint.name(), host.query(command).stdout().lines().collect(Collectors.toSet()));
-            } catch (RemoteException e) {
-                // Without output, the results for this host are reported as unknown.
-                lines.put(endpoint.name(), Set.of());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+    private void receive(ProbeEndpoint to) {
+        List<String> connections = new ArrayList<>();
+        int datagrams = 0;
+        for (ProbeEndpoint from : endpoints) {
+            for (SwarmPort port : portsBetween(from, to)) {
+                if (port.protocol().equals("tcp")) {
+                    connections.add(port.number() + "/" + String.join(",", from.localAddresses()));
+                } else {
+                    datagrams++;
+                }
             }
-        });
+        }
+        List<String> numbers = ports.stream()
+                .map(port -> Integer.toString(port.number()))
+                .distinct()
+                .toList();
+        try {
+            receiverOutput.put(to.name(), query(to, PortScripts.receiver(token, datagrams, connections, numbers)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            receiving.countDown();
+        }
+    }
+
+    /** Probes every host once, and then those whose receivers are still waiting, which may have started late. */
+    private void send(ProbeEndpoint from) {
+        Set<String> lines = new HashSet<>();
+        List<String> targets = targets(from, endpoints.stream());
+        try {
+            for (long pause = FIRST_PAUSE.toMillis();
+                    !targets.isEmpty();
+                    pause = Math.min(pause * 2, LONGEST_PAUSE.toMillis())) {
+                Set<String> round = query(from, PortScripts.sender(token, from.name(), targets));
+                lines.addAll(round);
+                if (!round.contains("knocking")) {
+                    // A receiver may have missed the earlier rounds, so silence proves nothing.
+                    lines.remove("knocking");
+                    break;
+                }
+                if (receiving.await(pause, TimeUnit.MILLISECONDS)) {
+                    break;
+                }
+                targets = targets(from, endpoints.stream().filter(to -> !receiverOutput.containsKey(to.name())));
+            }
+            senderOutput.put(from.name(), lines);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private List<String> targets(ProbeEndpoint from, Stream<ProbeEndpoint> receivers) {
+        return receivers
+                .flatMap(to -> portsBetween(from, to).stream().map(port -> probeTarget(to, port)))
+                .toList();
+    }
+
+    private List<SwarmPort> portsBetween(ProbeEndpoint from, ProbeEndpoint to) {
+        return ports.stream()
+                .filter(port -> !from.equals(to) && (to.manager() || !port.managersOnly()))
+                .toList();
+    }
+
+    private static Set<String> query(ProbeEndpoint endpoint, Command command) throws InterruptedException {
+        try {
+            return endpoint.connection().query(command).stdout().lines().collect(Collectors.toSet());
+        } catch (RemoteException e) {
+            // Without output, the results for this host are reported as unknown.
+            return Set.of();
+        }
     }
 
     private PortProbeResult.PortState portState(ProbeEndpoint from, ProbeEndpoint to, SwarmPort port) {

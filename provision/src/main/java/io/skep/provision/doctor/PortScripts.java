@@ -15,7 +15,8 @@ final class PortScripts {
 
     private static final String RECEIVER_SCRIPT = """
             use Socket;
-            my ($seconds, $token, $expected, @ports) = @ARGV;
+            my ($seconds, $token, $expected, $connections, @ports) = @ARGV;
+            my %missing = map { $_ => 1 } split " ", $connections;
             my %want = map { $_ => 1 } @ports;
             socket(my $tcp, AF_INET, SOCK_RAW, 6) or die "$!";
             socket(my $udp, AF_INET, SOCK_RAW, 17) or die "$!";
@@ -23,7 +24,7 @@ final class PortScripts {
             print "watching\\n";
             my (%told, $end);
             $end = time + $seconds;
-            while (time < $end) {
+            while (time < $end && ($expected > 0 || %missing)) {
               my $ready = "";
               vec($ready, fileno($tcp), 1) = 1;
               vec($ready, fileno($udp), 1) = 1;
@@ -43,7 +44,10 @@ final class PortScripts {
                 }
                 next if !$line || $told{$line}++;
                 print "$line\\n";
-                # All that others send has come: their connections come in the same moment, or once more after a second.
+                if ($socket == $tcp) {
+                  delete @missing{grep { m{^$port/(.*,)?\\Q$from\\E(,|$)} } keys %missing};
+                }
+                # Every sender is at work. A missing connection is blocked, or comes from a translated address.
                 $end = time + 3 if $line =~ /^udp/ && --$expected == 0 && time + 3 < $end;
               }
             }
@@ -54,19 +58,15 @@ final class PortScripts {
     private static final String SENDER_SCRIPT = """
             token=$1; me=$2; shift 2
             echo knocking
-            sleep 2
-            for round in 1 2; do
-              for target in "$@"; do
-                IFS=/ read -r protocol address port <<< "$target"
-                if [ "$protocol" = tcp ]; then
-                  (timeout 2 bash -c "exec 3<>/dev/tcp/$address/$port" 2> /dev/null && echo "open $target") &
-                else
-                  (printf 'skep-doctor %s %s' "$token" "$me" > "/dev/udp/$address/$port") 2> /dev/null &
-                fi
-              done
-              wait
-              sleep 1
+            for target in "$@"; do
+              IFS=/ read -r protocol address port <<< "$target"
+              if [ "$protocol" = tcp ]; then
+                (timeout 2 bash -c "exec 3<>/dev/tcp/$address/$port" 2> /dev/null && echo "open $target") &
+              else
+                (printf 'skep-doctor %s %s' "$token" "$me" > "/dev/udp/$address/$port") 2> /dev/null &
+              fi
             done
+            wait
             """;
 
     /** The prefixes of the receiver and sender command lines. */
@@ -80,10 +80,13 @@ final class PortScripts {
      * Returns the receiver command. It prints {@code watching}, then a line for each incoming probe, such as {@code tcp
      * 2377 10.0.0.5} or {@code udp 7946 NAME}.
      *
-     * @param expected the number of distinct UDP lines if nothing is blocked; the receiver exits shortly after the last
-     *     one
+     * <p>It exits as soon as everything that it expects has arrived.
+     *
+     * @param expected the number of distinct UDP lines if nothing is blocked
+     * @param connections the expected TCP connections, each a port and the sender's possible addresses, such as {@code
+     *     2377/10.0.0.5,172.17.0.1}
      */
-    static Command receiver(String token, int expected, List<String> ports) {
+    static Command receiver(String token, int expected, List<String> connections, List<String> ports) {
         List<String> args = new ArrayList<>(List.of(
                 "sh",
                 "-c",
@@ -97,12 +100,13 @@ final class PortScripts {
         args.add(Integer.toString(RECEIVE_SECONDS));
         args.add(token);
         args.add(Integer.toString(expected));
+        args.add(String.join(" ", connections));
         args.addAll(ports);
         return Command.readOnly(args.toArray(String[]::new));
     }
 
     /**
-     * Returns the sender command. It prints {@code knocking}, then a line such as {@code open tcp/10.0.0.5/2377} for
+     * Returns the sender command, which probes each target once. It prints {@code knocking}, then a line such as {@code open tcp/10.0.0.5/2377} for
      * each successful connection.
      */
     static Command sender(String token, String senderName, List<String> targets) {

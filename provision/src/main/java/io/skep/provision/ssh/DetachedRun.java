@@ -7,9 +7,10 @@ import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs a detached command, which keeps running on the host if the connection is lost. Starts the command or attaches to
@@ -26,8 +27,8 @@ final class DetachedRun {
     }
 
     private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final int MAX_START_POLLS = 600;
+    private static final RetryPolicy REATTACHMENTS = RetryPolicy.ofAttempts(600, Duration.ofMillis(100));
+    private static final Pattern STATE = Pattern.compile(DetachedScripts.STATE_PREFIX + "(\\w+) ?(\\d*)\n");
 
     private final String host;
     private final Shell shell;
@@ -46,57 +47,61 @@ final class DetachedRun {
         this.output = new RecordingLineOutputStream(lines);
     }
 
+    /** Takes one remote command if the connection holds and the command succeeds. */
     CommandResult runToCompletion() throws RemoteException, InterruptedException {
         long deadline = System.nanoTime() + command.timeout().toNanos();
-        start();
-        Backoff startPolls =
-                RetryPolicy.ofAttempts(MAX_START_POLLS + 1, POLL_INTERVAL).start();
-        while (true) {
-            String[] state = runScript(scripts.state()).stdout().strip().split(" ", 2);
-            switch (state[0]) {
-                case "done" -> {
-                    return collectResult(state[1]);
-                }
-                case "running" -> follow(state[1], deadline);
-                case "waiting" -> {
-                    if (!startPolls.awaitNext()) {
+        Backoff reattachments = REATTACHMENTS.start();
+        do {
+            String report = follow(deadline);
+            Matcher state = STATE.matcher(report);
+            if (state.find()) {
+                return switch (state.group(1)) {
+                    case "done" -> collectResult(state.group(2));
+                    case "refused" ->
+                        throw new RemoteException(
+                                "cannot start a command on " + host + ": "
+                                        + report.substring(0, state.start()).strip(),
+                                false);
+                    case "waiting" ->
                         throw new RemoteException("a command did not start on " + host + ": " + command, true);
-                    }
-                }
-                case "broken" -> throw handleInterrupted();
-                default -> throw new RemoteException(host + " reported an unknown command state: " + state[0], false);
+                    case "broken" -> throw handleInterrupted();
+                    default ->
+                        throw new RemoteException(
+                                host + " reported an unknown command state: " + state.group(1), false);
+                };
             }
-        }
+            // The command keeps running. This reconnects, or reports why it cannot.
+            runScript("true");
+        } while (reattachments.awaitNext());
+        throw new RemoteException("the connection to " + host + " keeps breaking while running: " + command, true);
     }
 
-    private void start() throws RemoteException, InterruptedException {
-        CommandResult result = runScript(scripts.start(command));
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    "cannot start a command on " + host + ": " + result.stderr().strip(), false);
-        }
-    }
-
-    private void follow(String pid, long deadline) throws RemoteException, InterruptedException {
+    /** Streams the output and returns the script's standard error, or an empty string if the connection was lost. */
+    private String follow(long deadline) throws RemoteException, InterruptedException {
         Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
         if (!remaining.isPositive()) {
             throw RemoteException.stillOpen("a command on " + host + " did not finish within "
                     + command.timeout().toSeconds() + " s and is still running. Run `skep apply` to reattach to it");
         }
+        // Only output proves that the command has started. Starting it again is harmless.
+        long received = output.byteCount();
+        String script = received == 0 ? scripts.startAndFollow(command) : scripts.follow(received);
         try {
-            shell.run(command.line(), scripts.follow(output.byteCount(), pid), output, remaining);
+            return shell.run(command.line(), script, output, remaining).stderr();
         } catch (RemoteException e) {
-            // The command keeps running. The next state query reconnects or reports why it cannot.
             if (!e.retryable() && System.nanoTime() < deadline) {
                 throw e;
             }
+            return "";
         }
     }
 
     private CommandResult collectResult(String status) throws RemoteException, InterruptedException {
-        output.write(
-                runScript(scripts.remainingOutput(output.byteCount())).stdout().getBytes(StandardCharsets.UTF_8));
         output.close();
+        if (status.isEmpty()) {
+            // A full disk can leave the status file empty.
+            throw handleInterrupted();
+        }
         if (!status.equals("0")) {
             runScript(scripts.markReported());
         }
@@ -109,9 +114,7 @@ final class DetachedRun {
                 "a command on " + host + " was interrupted before it finished, possibly by a reboot: " + command, true);
     }
 
-    private CommandResult runScript(String script) throws RemoteException, InterruptedException {
-        ByteArrayOutputStream stdout = new ByteArrayOutputStream();
-        CommandResult result = shell.run(command.line(), script, stdout, SCRIPT_TIMEOUT);
-        return new CommandResult(result.exitCode(), stdout.toString(StandardCharsets.UTF_8), result.stderr());
+    private void runScript(String script) throws RemoteException, InterruptedException {
+        shell.run(command.line(), script, new ByteArrayOutputStream(), SCRIPT_TIMEOUT);
     }
 }

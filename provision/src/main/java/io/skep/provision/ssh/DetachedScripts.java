@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  */
 record DetachedScripts(String id) {
 
+    static final String STATE_PREFIX = "skep-state ";
+
     private static final String BASE_DIRECTORY = "/var/lib/skep/steps";
     private static final Pattern VALID_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,120}");
 
@@ -59,29 +61,51 @@ record DetachedScripts(String id) {
                 "}");
     }
 
-    /** Returns a script that prints {@code done STATUS}, {@code running PID}, {@code waiting} or {@code broken}. */
-    String state() {
-        String directory = directory();
-        return String.join(
-                "\n",
-                "finished() { [ -e " + directory + "/rc ] && echo \"done $(cat " + directory + "/rc)\"; }",
-                "finished && exit 0",
-                "pid=$(readlink " + directory + "/begun) || { echo waiting; exit 0; }",
-                "tr '\\0' ' ' 2> /dev/null < \"/proc/$pid/cmdline\" | grep -qF " + directory
-                        + "/run && { echo \"running $pid\"; exit 0; }",
-                // The command may have finished between the two checks.
-                "finished || echo broken");
+    /**
+     * Returns a script that starts the command like {@link #start} and then follows it. If the command cannot be
+     * started, the script reports the state {@code refused} after the reason.
+     */
+    String startAndFollow(Command command) {
+        // The subshell is not part of a condition, because that would disable its "set -e".
+        return "(\n" + start(command) + "\n) >&2\n[ $? = 0 ] || { echo '" + STATE_PREFIX + "refused' >&2; exit 0; }\n"
+                + follow(0);
     }
 
-    /** Returns a script that streams the output from a zero-based byte offset until the process exits. */
-    String follow(long offset, String pid) {
-        return "while [ ! -e " + directory() + "/out ] && [ -e /proc/" + quote(pid) + " ]; do sleep 0.05; done\n"
-                + "exec tail -c +" + (offset + 1) + " -s 0.2 --pid=" + quote(pid) + " -f " + directory() + "/out";
-    }
-
-    /** Returns a script that prints the output from a zero-based byte offset. */
-    String remainingOutput(long offset) {
-        return "[ ! -e " + directory() + "/out ] || tail -c +" + (offset + 1) + " " + directory() + "/out";
+    /**
+     * Returns a script that streams the output from a zero-based byte offset until the command ends. It then writes
+     * {@link #STATE_PREFIX} and {@code done STATUS}, {@code broken} or, if the command has not begun after a minute,
+     * {@code waiting} to standard error. It uses no option of {@code tail} that BusyBox lacks.
+     */
+    String follow(long offset) {
+        return """
+                steps=%s
+                report() { echo "%s$1" >&2; exit 0; }
+                ticks=0
+                pause() {
+                  ticks=$((ticks + 1))
+                  if [ $ticks -le 25 ]; then sleep 0.02; else sleep 0.1; fi
+                }
+                while [ ! -e $steps/rc ] && [ ! -L $steps/begun ]; do
+                  [ $ticks -lt 620 ] || report waiting
+                  pause
+                done
+                # After a reboot, another process may have the runner's ID.
+                pid=$(readlink $steps/begun)
+                tr '\\0' ' ' 2> /dev/null < "/proc/$pid/cmdline" | grep -qF $steps/run || pid=gone
+                running() { [ ! -e $steps/rc ] && [ -e "/proc/$pid" ]; }
+                while running && [ ! -e $steps/out ]; do pause; done
+                if [ -e $steps/out ]; then
+                  exec 3< $steps/out
+                  [ %3$d = 0 ] || dd bs=%3$d count=1 <&3 > /dev/null 2>&1 || exit 1
+                  while running; do
+                    cat <&3 || exit 1
+                    pause
+                  done
+                  cat <&3 || exit 1
+                fi
+                [ -e $steps/rc ] || report broken
+                report "done $(cat $steps/rc)"
+                """.formatted(directory(), STATE_PREFIX, offset);
     }
 
     /** Returns a script that marks the command's failure as reported to a caller. */

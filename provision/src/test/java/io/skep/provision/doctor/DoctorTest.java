@@ -3,6 +3,7 @@ package io.skep.provision.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -13,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DoctorTest {
@@ -200,6 +204,29 @@ class DoctorTest {
     }
 
     @Test
+    void probes_are_repeated_for_a_receiver_that_starts_late() throws Exception {
+        CompletableFuture<CommandResult> received = new CompletableFuture<>();
+        AtomicInteger rounds = new AtomicInteger();
+        FakeHost late = new FakeHost().stub("use Socket", received::join);
+        FakeHost sender = new FakeHost().stub("/dev/tcp/", () -> {
+            if (rounds.incrementAndGet() == 2) {
+                received.complete(new CommandResult(0, "watching\nudp 4789 one\n", ""));
+            }
+            return new CommandResult(0, "knocking\n", "");
+        });
+        received.completeOnTimeout(new CommandResult(0, "watching\n", ""), 30, TimeUnit.SECONDS);
+
+        List<PortProbeResult> results = PortProbe.probeAll(
+                List.of(
+                        new ProbeEndpoint("one", sender, "10.9.0.1", List.of(), false),
+                        new ProbeEndpoint("two", late, "10.9.0.2", List.of(), true)),
+                List.of(new SwarmPort("udp", 4789, true)),
+                "word");
+
+        assertThat(results).extracting(PortProbeResult::state).containsExactly(PortProbeResult.PortState.OPEN);
+    }
+
+    @Test
     void a_port_is_unknown_if_the_receiver_cannot_run() throws Exception {
         FakeHost withoutReceiver = new FakeHost().stub("use Socket", 1, "");
         List<PortProbeResult> results = PortProbe.probeAll(
@@ -241,10 +268,11 @@ class DoctorTest {
 
     @Test
     void probe_commands_pass_their_arguments_in_order() {
-        assertThat(PortScripts.receiver("word", 3, List.of("2377", "7946")).line())
+        assertThat(PortScripts.receiver("word", 3, List.of("2377/10.9.0.2"), List.of("2377", "7946"))
+                        .line())
                 .startsWith(
                         "sh -c 'if [ \"$(id -u)\" = 0 ]; then exec \"$@\"; else exec sudo -n \"$@\"; fi' sh timeout 17 perl -e")
-                .endsWith("12 word 3 2377 7946");
+                .endsWith("12 word 3 2377/10.9.0.2 2377 7946");
         assertThat(PortScripts.sender("word", "one", List.of("udp/10.9.0.2/7946"))
                         .line())
                 .startsWith("bash -c ")

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,6 +29,7 @@ public final class FakeHostContext implements PreflightContext {
     private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int stepNumber = 1;
+    private Optional<Path> cacheDirectory = Optional.empty();
 
     /** Creates a context for the topology in a directory. */
     public FakeHostContext(Path directory) {
@@ -40,6 +42,17 @@ public final class FakeHostContext implements PreflightContext {
         hosts.put(address, connection);
         observed.put(address, new Observed.Present(Entries.NONE, outputs(address)));
         return this;
+    }
+
+    /** Turns caching on, in the given directory. */
+    public FakeHostContext withCache(Path cache) {
+        cacheDirectory = Optional.of(cache);
+        return this;
+    }
+
+    @Override
+    public Optional<Path> cacheDirectory() {
+        return cacheDirectory;
     }
 
     /** Sets the observed state of a resource. */

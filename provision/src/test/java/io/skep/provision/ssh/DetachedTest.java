@@ -3,6 +3,7 @@ package io.skep.provision.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -67,6 +68,28 @@ class DetachedTest {
         assertThat(first.stdout()).startsWith("one\ntwo\nthree");
         assertThat(lines).hasSize(3).startsWith("one", "two");
         assertThat(second).isEqualTo(first);
+    }
+
+    @Test
+    void a_successful_command_takes_one_session() throws Exception {
+        Connection connection = connect("root");
+        List<DebugLog.Entry> calls = new CopyOnWriteArrayList<>();
+        DebugLog.setSink(calls::add);
+        try {
+            connection.runDetached("counted", script("echo counted; sleep 0.3; echo once"), line -> {});
+        } finally {
+            DebugLog.setSink(null);
+        }
+
+        assertThat(calls).filteredOn(call -> call.peer().equals("detached")).hasSize(1);
+    }
+
+    @Test
+    void reports_why_a_command_cannot_start() throws Exception {
+        host.exec("mkdir -p /var/lib/skep/steps; touch /var/lib/skep/steps/taken");
+
+        assertThatThrownBy(() -> connect("root").runDetached("taken", script("true"), line -> {}))
+                .hasMessageContainingAll("cannot start a command on detached", "File exists");
     }
 
     @Test

@@ -117,8 +117,6 @@ class ScriptsTest {
                 .contains("systemd-run --quiet --collect --unit=skep-step-1")
                 .contains("setsid sh /var/lib/skep/steps/step-1/run")
                 .contains("mv /var/lib/skep/steps/step-1/rc.new /var/lib/skep/steps/step-1/rc");
-        assertThat(scripts.follow(12, "345"))
-                .contains("tail -c +13 -s 0.2 --pid=345 -f /var/lib/skep/steps/step-1/out");
         assertThatThrownBy(() -> new DetachedScripts("../x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new DetachedScripts("a;b")).isInstanceOf(IllegalArgumentException.class);
     }

@@ -22,6 +22,7 @@ public final class FakeContainers {
 
     private final TreeMap<String, ObjectNode> containers = new TreeMap<>();
     private final Set<String> missingImages = new TreeSet<>();
+    private final Set<String> unpulledImages = new TreeSet<>();
     private final Consumer<FakeContainers> changeListener;
     private int lastId;
     private boolean crashOnStart;
@@ -65,6 +66,11 @@ public final class FakeContainers {
         missingImages.add(image);
     }
 
+    /** Removes an image from the engine until it is pulled. */
+    public synchronized void markImageUnpulled(String image) {
+        unpulledImages.add(image);
+    }
+
     /** Sets whether containers that are started from now on exit immediately. */
     public synchronized void setCrashOnStart(boolean enabled) {
         crashOnStart = enabled;
@@ -99,7 +105,10 @@ public final class FakeContainers {
         String name = method.equals("POST")
                 ? query.getOrDefault("fromImage", "")
                 : path.substring("/images/".length(), path.length() - "/json".length());
-        if (!missingImages.contains(name)) {
+        if (method.equals("POST")) {
+            unpulledImages.remove(name);
+        }
+        if (!missingImages.contains(name) && !unpulledImages.contains(name)) {
             return FakeResponse.ok(EngineJson.object().put("Id", "sha256:" + name));
         }
         return method.equals("POST")

@@ -120,6 +120,10 @@ public class FakeSwarmContext implements ApplyContext {
         outputs.remove(from);
     }
 
+    public void setObserved(Address address, Observed state) {
+        observed.put(address, state);
+    }
+
     /** Stores local credentials for a registry. */
     public void addCredentials(String server, RegistryCredentials credentials) {
         registryCredentials.put(server, credentials);

@@ -3,12 +3,17 @@ package io.skep.plans.core.apply;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.refresh.RefreshView;
+import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** An {@link ApplyContext} that takes its clock, directories, observations and outputs from a {@link RefreshView}. */
@@ -54,5 +59,14 @@ interface DelegatingApplyContext extends ApplyContext {
     @Override
     default Entries outputs(Address address) {
         return view().outputs(address);
+    }
+
+    @Override
+    default Optional<Path> cacheDirectory() {
+        Map<String, String> environment = new HashMap<>();
+        for (String name : List.of("HOME", "XDG_CACHE_HOME")) {
+            view().context().environment().apply(name).ifPresent(value -> environment.put(name, value));
+        }
+        return Optional.of(HomeDirectory.cacheDirectory(environment));
     }
 }

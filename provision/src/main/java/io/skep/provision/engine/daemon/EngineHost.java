@@ -35,6 +35,10 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         return EngineStatusReader.read(connection);
     }
 
+    public EngineSnapshot snapshot() throws RemoteException, InterruptedException {
+        return EngineSnapshot.of(connection, name);
+    }
+
     public HostFacts facts() throws RemoteException, InterruptedException {
         return HostFacts.of(connection);
     }
@@ -184,9 +188,15 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
 
     /** Returns the engine's outputs, including the certificate's expiry if the spec enables TLS. */
     public Entries outputs(Entries spec) throws RemoteException, InterruptedException {
+        return outputs(spec, readStatus());
+    }
+
+    /** Returns the outputs like {@link #outputs(Entries)}, given a status that is still current. */
+    public Entries outputs(Entries spec, EngineStatus status) throws RemoteException, InterruptedException {
+        Entries outputs = EngineOutputs.of(status, facts());
         return spec.get(EngineSpec.TLS) instanceof Entries
-                ? EngineOutputs.withCertificateExpiry(outputs(), EngineFiles.readText(connection, TlsFiles.CERTIFICATE))
-                : outputs();
+                ? EngineOutputs.withCertificateExpiry(outputs, EngineFiles.readText(connection, TlsFiles.CERTIFICATE))
+                : outputs;
     }
 
     private static Optional<String> findMismatch(Entries spec, String attribute, String observed) {

@@ -91,6 +91,16 @@ public interface EngineInstaller {
     }
 
     /**
+     * Returns a read-only command that lists what {@link #download} would fetch from a server, or empty if the packages
+     * cannot be cached. If there is anything, it prints {@code directory PATH/} for the package manager's downloads,
+     * {@code package FILE SIZE SHA256} for each package as the signed index describes it, and {@code mirror BYTES
+     * MILLISECONDS} for a sample from the server.
+     */
+    default Optional<Command> listDownloads(Optional<String> version, String listing) {
+        return Optional.empty();
+    }
+
+    /**
      * Returns a long-running command that installs the extra packages for rootless mode, or empty if there are none. It
      * must run after {@link #prepare}.
      */

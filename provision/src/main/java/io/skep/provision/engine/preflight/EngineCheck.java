@@ -16,10 +16,10 @@ import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.DockerMachineDropIn;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.EnvironmentFile;
-import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
@@ -132,13 +132,14 @@ record EngineCheck(
 
     private void check(EngineHost host, Entries desired, List<EngineProblem> problems)
             throws RemoteException, InterruptedException {
-        EngineStatus status = host.readStatus();
-        EngineFiles before = host.readFiles();
+        EngineSnapshot snapshot = host.snapshot();
+        EngineStatus status = snapshot.status();
+        EngineFiles before = snapshot.files();
         Optional<ConfigureEngine> configure =
                 steps.stream().flatMap(step -> asConfigureStep(step).stream()).findFirst();
-        EngineFiles after = configure.isPresent() ? desiredFiles(host, before, desired, configure.get()) : before;
-        SettingsChange change =
-                new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
+        EngineFiles after =
+                configure.isPresent() ? desiredFiles(host, status, before, desired, configure.get()) : before;
+        SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
             change.liveRestoreProblem().ifPresent(problems::add);
@@ -184,11 +185,12 @@ record EngineCheck(
      * Returns the files after the change. Certificates are left out, because issuing one needs a certificate authority
      * that the plan may still have to create.
      */
-    private static EngineFiles desiredFiles(EngineHost host, EngineFiles before, Entries desired, ConfigureEngine step)
+    private static EngineFiles desiredFiles(
+            EngineHost host, EngineStatus status, EngineFiles before, Entries desired, ConfigureEngine step)
             throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         if (tls.isPresent()) {
-            tls.get().check(host.name(), host.facts(), host.readStatus().installed());
+            tls.get().check(host.name(), host.facts(), status.installed());
         }
         boolean managesTls = tls.isPresent() || step.removedSettings().get(EngineSpec.TLS) instanceof Entries;
         TlsFiles current = before.tls();

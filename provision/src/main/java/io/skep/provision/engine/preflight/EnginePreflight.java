@@ -12,9 +12,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.EngineStatusReader;
-import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.step.EngineProblem;
 import io.skep.provision.engine.step.SettingsChange;
 import java.util.ArrayList;
@@ -128,14 +127,15 @@ public final class EnginePreflight {
      */
     public static List<EngineProblem> checkCurrentSettings(String name, ReadOnlyConnection host, boolean swarmMember)
             throws RemoteException, InterruptedException {
-        EngineStatus status = EngineStatusReader.read(host);
+        EngineSnapshot snapshot = EngineSnapshot.of(host, name);
+        EngineStatus status = snapshot.status();
         EngineFiles files;
         try {
-            files = EngineFiles.read(host, name);
+            files = snapshot.files();
         } catch (UserError e) {
             return List.of(EngineCheck.toProblem(name, e));
         }
-        SettingsChange noChange = new SettingsChange(name, status, HostSetup.read(host), files, files);
+        SettingsChange noChange = new SettingsChange(name, status, snapshot.setup(), files, files);
         return Stream.concat(
                         noChange.liveRestoreProblem().filter(_ -> swarmMember).stream(),
                         status.installed()

@@ -33,7 +33,9 @@ final class SimulatedChecks {
      */
     static Optional<CommandResult> respond(Command command, Supplier<Optional<ObjectNode>> daemon) {
         String line = command.line();
-        if (line.equals(HostSetup.COMMAND.line()) || line.contains("apt install --download-only")) {
+        if (line.equals(HostSetup.COMMAND.line())
+                || line.contains("apt install --download-only")
+                || line.contains("--print-uris")) {
             return Optional.of(SUCCESS);
         } else if (line.equals(DaemonValidation.COMMAND.line())) {
             String candidate = new String(command.input().orElseThrow(), StandardCharsets.UTF_8)

@@ -4,6 +4,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.provision.engine.cache.PackageDelivery;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.facts.HostFacts;
@@ -58,6 +59,14 @@ public record AvailableVersions(
         return installer.install(matchingVersion(), listing);
     }
 
+    /** Copies the packages from skep's cache to the host, if that is possible and faster than a download. */
+    void deliverFromCache(EngineHost host, String id) throws RemoteException, InterruptedException {
+        Optional<Command> list = installer.listDownloads(matchingVersion(), listing);
+        if (list.isPresent()) {
+            PackageDelivery.deliver(host, list.get(), () -> tryDownload(host, id));
+        }
+    }
+
     /**
      * Downloads the packages if the installer supports that, and returns the error if the download fails. Other errors
      * are left to the installation, which releases package holds first.
@@ -69,7 +78,13 @@ public record AvailableVersions(
         }
         CommandResult output = InstallEngine.runDetached(host, id, download.get());
         boolean failed = !output.isSuccess()
-                && Stream.of("Failed to fetch", "enough free space", "No space left")
+                && Stream.of(
+                                "Failed to fetch", // apt
+                                "Error downloading packages", // dnf 4 and yum
+                                "Failed to download packages", // dnf 5
+                                "failed to retrieve some files", // pacman
+                                "enough free space",
+                                "No space left")
                         .anyMatch(output.stdout()::contains);
         return failed ? Optional.of(InstallEngine.summarizeErrors(output.stdout())) : Optional.empty();
     }

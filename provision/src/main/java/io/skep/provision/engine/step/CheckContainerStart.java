@@ -22,7 +22,7 @@ import java.util.Optional;
 public record CheckContainerStart(Address address) implements Step {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Override
     public Address target() {

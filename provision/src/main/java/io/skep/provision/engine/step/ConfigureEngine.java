@@ -11,9 +11,9 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineService;
+import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
-import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
@@ -51,12 +51,13 @@ public record ConfigureEngine(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         Entries desired = context.resolve(spec);
-        EngineStatus status = host.readStatus();
+        EngineSnapshot snapshot = host.snapshot();
+        EngineStatus status = snapshot.status();
         if (!status.installed()) {
             throw new UserError(
                     host.name() + ": Docker Engine is no longer installed. Run `skep plan` and `skep apply` again");
         }
-        EngineFiles before = host.readFiles();
+        EngineFiles before = snapshot.files();
         Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         HostFacts facts = host.facts();
         tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
@@ -67,11 +68,10 @@ public record ConfigureEngine(
         if (unchanged
                 && status.isOperational()
                 && host.checkRunning(status, desired).isEmpty()) {
-            return host.outputs(desired);
+            return host.outputs(desired, status);
         }
         checkNoDataLoss(host.name(), status, before, after);
-        SettingsChange change =
-                new SettingsChange(host.name(), status, HostSetup.read(host.connection()), before, after);
+        SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         checkPreconditions(change);
         if (unchanged) {
             Optional<String> problem = host.restartAndVerify(desired, tls.isPresent());

@@ -13,9 +13,9 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
-import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
@@ -68,7 +68,9 @@ public record InstallEngine(
         EngineHost host = EngineHost.of(context, address);
         Entries desired = context.resolve(spec);
         Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
-        EngineStatus before = host.readStatus();
+        EngineSnapshot snapshot = host.snapshot();
+        EngineStatus before = snapshot.status();
+        EngineStatus after = before;
         boolean alreadyInstalled = !isRequired(host, before, desired);
         if (!alreadyInstalled) {
             HostFacts facts = host.facts();
@@ -76,15 +78,15 @@ public record InstallEngine(
             checkOrigin(host, installer, before, desired);
             KernelModules.ensure(host, facts, desired);
             if (!before.installed()) {
-                if (!Rootless.isRequested(desired)) {
+                if (!Rootless.isRequested(desired) && snapshot.isRootless()) {
                     // An interrupted run may have prepared the host for a rootless engine.
                     Rootless.disable(host);
+                    snapshot = host.snapshot();
                 }
                 Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
                 tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, false));
-                EngineFiles currentFiles = host.readFiles();
-                Entries initialSpec = LogLimit.isOverriddenBy(
-                                HostSetup.read(host.connection()).flags(currentFiles))
+                EngineFiles currentFiles = snapshot.files();
+                Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(currentFiles))
                         ? desired
                         : LogLimit.withDefault(desired, currentFiles.daemonJson());
                 host.write(
@@ -103,6 +105,7 @@ public record InstallEngine(
                 throw e;
             }
             HostFacts.invalidate(host.connection());
+            after = host.snapshot().status();
         }
         boolean canRollBack = !previousVersion.isEmpty() && EngineSpec.rollsBack(desired);
         // An existing engine that was not running may need the settings from the next step before it can start.
@@ -114,7 +117,7 @@ public record InstallEngine(
             boolean swarmMember = PreviousEngine.isInSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
-                verifyRunning(host, desired, version, !before.installed());
+                after = verifyRunning(host, after, desired, version, !before.installed());
                 previousEngine.checkMembership();
             } catch (UserError e) {
                 if (!canRollBack) {
@@ -123,7 +126,7 @@ public record InstallEngine(
                 return previousEngine.rollBack(desired, e, !nodeAddress.isEmpty());
             }
         }
-        return EngineOutputs.clearRollbackReason(host.outputs(desired), context.outputs(address));
+        return EngineOutputs.clearRollbackReason(host.outputs(desired, after), context.outputs(address));
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */
@@ -154,14 +157,18 @@ public record InstallEngine(
         ImageStoreCheck storeCheck = new ImageStoreCheck(host, status, desired);
         if (installer.isRetryable()) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
-            if (cached.isInstallable() && cached.tryDownload(host, "download").isEmpty()) {
-                storeCheck.checkDataPreserved(cached.versionToInstall());
-                return;
+            if (cached.isInstallable()) {
+                cached.deliverFromCache(host, "share");
+                if (cached.tryDownload(host, "download").isEmpty()) {
+                    storeCheck.checkDataPreserved(cached.versionToInstall());
+                    return;
+                }
             }
         }
         AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
         updated.checkAvailable(host.name());
         storeCheck.checkDataPreserved(updated.versionToInstall());
+        updated.deliverFromCache(host, "share-anew");
         Optional<String> failure = updated.tryDownload(host, "download-again");
         if (failure.isPresent()) {
             throw new UserError(host.name() + ": the Docker Engine packages cannot be downloaded: " + failure.get());
@@ -232,6 +239,7 @@ public record InstallEngine(
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
                 storeCheck.checkDataPreserved(cached.versionToInstall());
+                cached.deliverFromCache(host, "share");
                 if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
                 }
@@ -241,6 +249,7 @@ public record InstallEngine(
         AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
         updated.checkAvailable(host.name());
         storeCheck.checkDataPreserved(updated.versionToInstall());
+        updated.deliverFromCache(host, "share-anew");
         CommandResult result = runDetached(host, "install-anew", updated.installCommand());
         if (!result.isSuccess()) {
             throw new RemoteException(
@@ -248,25 +257,25 @@ public record InstallEngine(
         }
     }
 
-    /** Restarts the engine if necessary, and verifies that the installed version is running. */
-    private static void verifyRunning(EngineHost host, Entries desired, Optional<String> version, boolean firstInstall)
+    /** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
+    private static EngineStatus verifyRunning(
+            EngineHost host, EngineStatus status, Entries desired, Optional<String> version, boolean firstInstall)
             throws RemoteException, InterruptedException {
-        EngineStatus status = host.readStatus();
         Entries expected = firstInstall ? desired : Entries.NONE;
-        Optional<String> problem = status.isOperational() && !status.needsRestart()
-                ? host.checkHealth(status, expected)
-                : host.restartAndVerify(expected);
+        boolean restarts = !status.isOperational() || status.needsRestart();
+        Optional<String> problem = restarts ? host.restartAndVerify(expected) : host.checkHealth(status, expected);
         if (problem.isPresent() && EngineSpec.listenAddress(expected).isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
             problem = host.restartAndVerify(expected, true);
+            restarts = true;
         }
         if (problem.isPresent()) {
             throw firstInstall
                     ? host.rollBack(problem.get(), false, false)
                     : new UserError(host.name() + ": Docker Engine is not running correctly: " + problem.get());
         }
-        String running =
-                host.readStatus().daemon().map(EngineStatus.Running::version).orElse("");
+        EngineStatus verified = restarts ? host.readStatus() : status;
+        String running = verified.daemon().map(EngineStatus.Running::version).orElse("");
         if (version.filter(constraint -> !EngineVersion.matches(constraint, running))
                 .isPresent()) {
             throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running
@@ -275,6 +284,7 @@ public record InstallEngine(
         if (firstInstall) {
             EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
         }
+        return verified;
     }
 
     static CommandResult runDetached(EngineHost host, String idSuffix, Command command)

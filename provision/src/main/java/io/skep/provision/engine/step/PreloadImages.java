@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -14,6 +15,8 @@ import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.BundlePart;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.EngineStatusReader;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.installer.UploadedFile;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -63,7 +66,10 @@ public record PreloadImages(Address address, Entries spec) implements Step {
     private static void load(EngineHost host, LocalFile file)
             throws IOException, RemoteException, InterruptedException {
         ImageArchive archive = file.images();
-        if (PresentImages.read(host.connection(), host.readStatus()).containsAll(archive)) {
+        ReadOnlyConnection snapshot =
+                host.connection().prefetch(List.of(EngineStatusReader.COMMAND, PresentImages.COMMAND), List.of());
+        EngineStatus status = EngineStatusReader.read(snapshot);
+        if (PresentImages.read(snapshot, status).containsAll(archive)) {
             return;
         }
         file.verify();
@@ -81,7 +87,7 @@ public record PreloadImages(Address address, Entries spec) implements Step {
             throw new RemoteException(
                     host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
         }
-        if (!PresentImages.read(host.connection(), host.readStatus()).containsAll(archive)) {
+        if (!PresentImages.read(host.connection(), status).containsAll(archive)) {
             throw new RemoteException(
                     host.name() + ": the engine loaded " + file.displayName()
                             + ", but some of its images are still missing",

@@ -27,7 +27,7 @@ import java.util.Set;
 record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
 
     private static final Duration REJOIN_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final Set<String> MEMBER_STATES = Set.of("active", "locked");
 
     /** Returns whether an engine reports that it is in a swarm. */

@@ -33,6 +33,7 @@ public final class FakeEngineHost {
     private String journal = "";
     private String store = "";
     private int images;
+    private int statusReads;
     private boolean unfinished;
 
     public FakeEngineHost() {
@@ -141,7 +142,12 @@ public final class FakeEngineHost {
         return this;
     }
 
+    public int statusReads() {
+        return statusReads;
+    }
+
     private String statusOutput() {
+        statusReads++;
         if (binary.get().isEmpty()) {
             return "";
         }

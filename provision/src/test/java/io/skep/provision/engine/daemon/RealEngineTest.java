@@ -8,6 +8,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -92,8 +94,18 @@ class RealEngineTest {
         Entries spec = spec(body());
         assertThat(refresh(spec)).isInstanceOf(Observed.Absent.class);
 
-        run(TYPE.planSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
+        List<DebugLog.Entry> calls = new CopyOnWriteArrayList<>();
+        DebugLog.setSink(calls::add);
+        try {
+            run(TYPE.planSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
+        } finally {
+            DebugLog.setSink(null);
+        }
         stored = spec;
+
+        assertThat(calls).filteredOn(call -> call.peer().equals("real")).hasSizeBetween(1, 16);
+        assertThat(host.exec("journalctl -u docker.service | grep -c 'Starting docker.service'"))
+                .isEqualTo("1");
 
         assertThat(host.exec("docker info -f '{{.Driver}} {{.DockerRootDir}} {{.LoggingDriver}}'"))
                 .isEqualTo("overlay2 /opt/docker json-file");

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -18,11 +19,14 @@ import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.Transcript;
+import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
+import io.skep.provision.facts.HostFacts;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
@@ -77,7 +81,7 @@ class OtherSystemsTest {
          */
         Map<Integer, Command> syntheticCommands() {
             return switch (this) {
-                case ALPINE -> commandsAt(List.of(10, 12, 54, 56, 109), List.of(24, 69, 84, 98, 118));
+                case ALPINE -> commandsAt(List.of(10, 12, 52, 54, 105), List.of(24, 67, 82, 95, 114));
                 case ROCKY, FEDORA, AMAZON, SUSE, ARCH, UBUNTU, FLATCAR -> Map.of();
             };
         }
@@ -187,7 +191,11 @@ class OtherSystemsTest {
             case FLATCAR ->
                 assertThatThrownBy(() -> install(context, unpinnedSpec, NEWER))
                         .hasMessageContaining("Flatcar ships it with the operating system");
-            case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU, ALPINE -> upgrade(context, host, initialSpec);
+            case ALPINE -> upgrade(context, host, initialSpec);
+            case ROCKY, FEDORA, AMAZON, SUSE, UBUNTU -> {
+                downloadNewest(host, initialSpec);
+                upgrade(context, host, initialSpec);
+            }
         }
 
         run(context, List.of(new UnconfigureEngine(ENGINE, initialSpec), new UninstallEngine(ENGINE, initialSpec)));
@@ -206,6 +214,19 @@ class OtherSystemsTest {
 
         assertThat(shellOutput(host, "docker info -f '{{.Labels}}'; pidof dockerd"))
                 .isEqualTo("[size=large]\n" + pid);
+    }
+
+    /** Checks that the packages of an upgrade can be downloaded while the engine is held at its version. */
+    private static void downloadNewest(Connection host, Entries spec) throws Exception {
+        EngineInstaller installer = EngineSources.require("real", HostFacts.of(host), spec);
+        String listing = host.query(installer.listVersions()).stdout();
+        Optional<String> newest = installer.parseVersions(listing).stream().findFirst();
+
+        CommandResult result =
+                host.runDetached("download", installer.download(newest, listing).orElseThrow(), _ -> {});
+
+        assertThat(result.isSuccess()).as(result.stdout()).isTrue();
+        assertThat(result.stdout()).contains("28.5");
     }
 
     /** Checks that a system upgrade keeps the engine's version, then upgrades and downgrades the engine. */

@@ -15,6 +15,7 @@ import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,20 @@ class InstallEngineTest {
 
         assertThat(readCount).hasValue(2);
         assertThat(Values.boolOf(outputs, "ip_vs")).hasValue(true);
+    }
+
+    @Test
+    void installing_and_configuring_reads_the_status_three_times_and_restarts_nothing() throws Exception {
+        FakeEngineHost engine = new FakeEngineHost();
+        Entries spec = SPEC.with("environment", Values.textEntries(Map.of("COLOR", "blue")));
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+
+        new InstallEngine(Address.of("engine", "alpha"), spec).run(context);
+        List<String> changes = engine.host.changes();
+        new ConfigureEngine(Address.of("engine", "alpha"), spec, Entries.NONE).run(context);
+
+        assertThat(engine.statusReads()).isEqualTo(3);
+        assertThat(engine.host.changes()).isEqualTo(changes).noneMatch(line -> line.contains("systemctl restart"));
     }
 
     @Test

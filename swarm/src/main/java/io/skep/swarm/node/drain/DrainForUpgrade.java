@@ -54,10 +54,12 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
         if (entry.isEmpty()) {
             return Entries.NONE;
         }
+        List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
+        // Pulls can take minutes, so they come before the checks that must still hold when the drain begins.
+        ImagePrefetch.beforeDraining(context, id.get(), nodes);
         if (NodeDocument.isManager(entry.get())) {
             Quorum.awaitQuorumWithout(context, address.label(), id.get());
         }
-        List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
         if (nodes.size() == 1) {
             context.progress(address.label() + " is the only node, so its tasks stop while its engine is changed");
             return Entries.NONE;

@@ -3,12 +3,14 @@ package io.skep.swarm.node.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
@@ -42,6 +44,64 @@ class DrainForUpgradeTest {
         assertThat(availability(fleet, B)).isEqualTo("drain");
         assertThat(runningTaskNodes(fleet)).hasSize(2).allMatch(node -> node.equals(id(fleet, A)));
         assertThat(replicas(fleet, "web")).isEqualTo(2);
+    }
+
+    @Test
+    void images_are_pulled_before_the_drain_where_the_tasks_may_go() throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
+        TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "pause");
+        TaskEvacuation.setAvailability(fleet.context, id(fleet, Fleet.node("c")), "pause");
+        createService(fleet, "web", 1, "stop-first", true);
+        createService(fleet, "api", 1, "stop-first", true);
+        TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "active");
+        List.of("a", "b", "c").forEach(name -> fleet.engine(name).containers().markImageUnpulled("img:1"));
+
+        fleet.context.run(drainSteps(B, "none"));
+
+        assertThat(fleet.engine("a").writes()).containsOnlyOnce("POST /images/create");
+        assertThat(fleet.engine("b").writes()).doesNotContain("POST /images/create");
+        assertThat(fleet.engine("c").writes()).doesNotContain("POST /images/create");
+    }
+
+    @Test
+    void a_pull_uses_credentials_only_if_the_service_shares_them() throws Exception {
+        for (boolean shares : List.of(true, false)) {
+            Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+            TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "pause");
+            createService(fleet, "web", 1, "stop-first", true);
+            TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "active");
+            String id =
+                    fleet.swarmOf("a").objects("services").getFirst().path("ID").asString("");
+            Entries outputs = Entries.NONE.with("service_id", Values.text(id));
+            fleet.context.addOutputs(Address.of("service", "web"), outputs);
+            fleet.context.setObserved(
+                    Address.of("service", "web"),
+                    new Observed.Present(Entries.NONE.with("registry_auth", Values.bool(shares)), outputs));
+            fleet.context.addCredentials("https://index.docker.io/v1/", RegistryCredentials.of("ann", "s3cret"));
+            fleet.engine("a").containers().markImageUnpulled("img:1");
+
+            fleet.context.run(drainSteps(B, "none"));
+
+            assertThat(fleet.engine("a").writes()).contains("POST /images/create");
+            assertThat(fleet.engine("a").registry().authHeaders()).hasSize(shares ? 1 : 0);
+        }
+    }
+
+    @Test
+    void a_failed_pull_comes_before_the_drain_and_is_only_a_warning() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "pause");
+        createService(fleet, "web", 1, "stop-first", true);
+        TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "active");
+        fleet.engine("a").containers().markImageMissing("img:1");
+
+        fleet.context.run(drainSteps(B, "none"));
+
+        assertThat(fleet.engine("a").writes())
+                .endsWith("POST /images/create", "POST /nodes/" + id(fleet, B) + "/update");
+        assertThat(fleet.context.lines())
+                .anyMatch(line -> line.contains("warning: the image of service web was not pulled"));
+        assertThat(availability(fleet, B)).isEqualTo("drain");
     }
 
     @Test

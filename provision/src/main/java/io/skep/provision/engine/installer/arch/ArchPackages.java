@@ -85,6 +85,11 @@ public final class ArchPackages implements EngineInstaller {
     }
 
     @Override
+    public Optional<Command> download(Optional<String> version, String listing) {
+        return Optional.of(PackageScript.of(PACMAN_FUNCTION + "pac -Sw --needed docker\n"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return Command.readOnly("pacman", "-Q", "docker");
     }

@@ -51,7 +51,7 @@ record AptPackages(List<String> names, List<String> replaced) {
     Command install(List<String> packageSpecs) {
         return AptScript.of("""
                 held=$(apt-mark showhold)
-                apt-mark unhold %1$s > /dev/null 2>&1
+                [ -z "$held" ] || apt-mark unhold %1$s > /dev/null 2>&1
                 away=
                 for package in %2$s; do
                   if dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null | grep -qE %4$s; then
@@ -142,13 +142,15 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /**
      * Returns a script fragment that runs {@code apt-mark} on the packages that are installed, because only those can
-     * be held.
+     * be held. It runs once for all, because apt rebuilds its cache after every change.
      */
     private static String markScript(String verb, String packages) {
         return """
+                marked=
                 for package in %s; do
-                  if dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null | grep -qx installed; then apt-mark %s "$package" > /dev/null; fi
+                  if dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null | grep -qx installed; then marked="$marked $package"; fi
                 done
+                [ -z "$marked" ] || apt-mark %s $marked > /dev/null
                 """.formatted(packages, verb);
     }
 }

@@ -102,6 +102,11 @@ public final class DebianPackages implements EngineInstaller {
         return Optional.of(AptPackages.download(packageSpecs(version, listing)));
     }
 
+    @Override
+    public Optional<Command> listDownloads(Optional<String> version, String listing) {
+        return Optional.of(AptDownloads.list(packageSpecs(version, listing)));
+    }
+
     private static List<String> packageSpecs(Optional<String> version, String listing) {
         SortedMap<String, List<String>> available = AptMadison.parseVersions(listing);
         List<String> specs = new ArrayList<>();

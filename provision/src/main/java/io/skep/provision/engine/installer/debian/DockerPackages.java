@@ -87,6 +87,11 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
         return Optional.of(AptPackages.download(packageSpecs(version, listing)));
     }
 
+    @Override
+    public Optional<Command> listDownloads(Optional<String> version, String listing) {
+        return Optional.of(AptDownloads.list(packageSpecs(version, listing)));
+    }
+
     private static List<String> packageSpecs(Optional<String> version, String listing) {
         SortedMap<String, List<String>> available = AptMadison.parseVersions(listing);
         Optional<String> engine = version.or(

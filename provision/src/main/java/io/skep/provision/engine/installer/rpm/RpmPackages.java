@@ -112,16 +112,7 @@ public record RpmPackages(
     /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
     @Override
     public Command install(Optional<String> version, String listing) {
-        SortedMap<String, List<String>> available = RpmList.parseVersions(listing);
-        List<String> specs = new ArrayList<>();
-        specs.add(enginePackage + version.map(exact -> "-" + exact).orElse(""));
-        if (available.containsKey(cliPackage)) {
-            specs.add(cliPackage
-                    + version.filter(exact -> available.get(cliPackage).contains(exact))
-                            .map(exact -> "-" + exact)
-                            .orElse(""));
-        }
-        String quotedSpecs = Command.quoteAll(specs);
+        String quotedSpecs = quotedSpecs(version, listing);
         return PackageScript.of(FIND_PACKAGE_MANAGER + """
             "$tool" -q -y versionlock delete %1$s > /dev/null 2>&1
             "$tool" -y install %2$s && { rpm -q %2$s > /dev/null || "$tool" -y downgrade %2$s; }
@@ -134,6 +125,29 @@ public record RpmPackages(
             esac || exit 1
             "$tool" -q -y versionlock add $there && exit "$status"
             """.formatted(lockedPackages(), quotedSpecs));
+    }
+
+    /** Leaves the version locks in place and only ignores them. dnf 5 has them built in, and the others use a plug-in. */
+    @Override
+    public Optional<Command> download(Optional<String> version, String listing) {
+        return Optional.of(PackageScript.of(FIND_PACKAGE_MANAGER + """
+            ignore=--disableplugin=versionlock
+            case $("$tool" --version) in dnf5*) ignore='--setopt=disable_excludes=*' ;; esac
+            "$tool" -y "$ignore" install --downloadonly %s
+            """.formatted(quotedSpecs(version, listing))));
+    }
+
+    private String quotedSpecs(Optional<String> version, String listing) {
+        SortedMap<String, List<String>> available = RpmList.parseVersions(listing);
+        List<String> specs = new ArrayList<>();
+        specs.add(enginePackage + version.map(exact -> "-" + exact).orElse(""));
+        if (available.containsKey(cliPackage)) {
+            specs.add(cliPackage
+                    + version.filter(exact -> available.get(cliPackage).contains(exact))
+                            .map(exact -> "-" + exact)
+                            .orElse(""));
+        }
+        return Command.quoteAll(specs);
     }
 
     @Override

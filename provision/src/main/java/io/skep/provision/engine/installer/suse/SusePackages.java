@@ -87,17 +87,27 @@ public final class SusePackages implements EngineInstaller {
 
     @Override
     public Command install(Optional<String> version, String listing) {
-        String versionSuffix = version.flatMap(engineVersion -> packageVersions(listing).stream()
+        return PackageScript.of(ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + " > /dev/null\n"
+                + "zypp install --no-recommends --oldpackage docker" + versionSuffix(version, listing) + "\n"
+                + "installed=$?\n"
+                + "! rpm -q docker > /dev/null || zypp --quiet addlock " + LOCKED_PACKAGES + " || exit 1\n"
+                + "exit \"$installed\"\n");
+    }
+
+    /** Downloads the engine's package alone, because zypper cannot resolve its dependencies while it is locked. */
+    @Override
+    public Optional<Command> download(Optional<String> version, String listing) {
+        return Optional.of(
+                PackageScript.of(ZYPPER_FUNCTION + "zypp download docker" + versionSuffix(version, listing) + "\n"));
+    }
+
+    private static String versionSuffix(Optional<String> version, String listing) {
+        return version.flatMap(engineVersion -> packageVersions(listing).stream()
                         .filter(packageVersion ->
                                 toEngineVersion(packageVersion).equals(engineVersion))
                         .findFirst())
                 .map(packageVersion -> "=" + packageVersion)
                 .orElse("");
-        return PackageScript.of(ZYPPER_FUNCTION + "zypp --quiet removelock " + LOCKED_PACKAGES + " > /dev/null\n"
-                + "zypp install --no-recommends --oldpackage docker" + versionSuffix + "\n"
-                + "installed=$?\n"
-                + "! rpm -q docker > /dev/null || zypp --quiet addlock " + LOCKED_PACKAGES + " || exit 1\n"
-                + "exit \"$installed\"\n");
     }
 
     @Override

@@ -63,7 +63,7 @@ class DebianPackagesTest {
                         "apt-mark unhold docker.io docker-cli containerd runc",
                         "apt install --no-install-recommends --allow-downgrades docker.io=20.10.24+dfsg1-1+b3 iptables ca-certificates $away",
                         "for package in docker.io docker-cli containerd runc $held; do",
-                        "then apt-mark hold \"$package\"",
+                        "apt-mark hold $marked",
                         "for package in docker-ce docker-ce-cli containerd.io docker-ce-rootless-extras docker-buildx-plugin");
     }
 

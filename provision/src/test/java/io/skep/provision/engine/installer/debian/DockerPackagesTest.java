@@ -35,7 +35,7 @@ class DockerPackagesTest {
                         "docker-ce=5:28.5.1-1~debian.12~bookworm",
                         "docker-ce-cli=5:28.5.1-1~debian.12~bookworm",
                         "containerd.io=1.7.28-1~debian.12~bookworm",
-                        "then apt-mark hold \"$package\"");
+                        "apt-mark hold $marked");
     }
 
     @Test
