@@ -58,6 +58,7 @@
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.8</re2j.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <mina-sshd.version>2.20.0</mina-sshd.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>

@@ -80,6 +80,18 @@ ready_s3_server() {
     fi
 }
 
+ready_node() {
+    { command -v node && command -v npm; } >/dev/null 2>&1 ||
+        install_packages "Node.js, with which the scripts of skep ui are checked," nodejs npm
+    [ "$(node -p 'parseInt(process.versions.node) >= 18')" = true ] ||
+        stop "Node.js $(node --version) is too old to check the scripts of skep ui. Put version 18 or later first on the PATH."
+}
+
+ready_browser() {
+    { command -v chromium && command -v chromedriver; } >/dev/null 2>&1 ||
+        install_packages "Chromium, in which the page of skep ui is tested," chromium chromium-driver fonts-dejavu-core
+}
+
 # What nearly every test on real hosts starts from.
 build_host_images() {
     bin/lab-image.sh bookworm >/dev/null

@@ -14,6 +14,7 @@ import io.skep.cli.command.inspect.OutputCommand;
 import io.skep.cli.command.inspect.PsCommand;
 import io.skep.cli.command.inspect.ShowCommand;
 import io.skep.cli.command.inspect.StatusCommand;
+import io.skep.cli.command.inspect.UiCommand;
 import io.skep.cli.command.operate.ActivateCommand;
 import io.skep.cli.command.operate.DrainCommand;
 import io.skep.cli.command.operate.RebalanceCommand;
@@ -69,6 +70,7 @@ final class Subcommands {
                     "Inspect the cluster",
                     List.of(
                             new Subcommand("status", StatusCommand::new),
+                            new Subcommand("ui", UiCommand::new),
                             new Subcommand("ps", PsCommand::new),
                             new Subcommand("logs", LogsCommand::new),
                             new Subcommand("output", OutputCommand::new),

@@ -5,6 +5,12 @@ import io.skep.plans.apply.Hosts;
 /** The connections to hosts that one run opens and shares. */
 public interface HostConnections extends Hosts, AutoCloseable {
 
+    /**
+     * Prepares a round of reads by a command that watches the hosts while other processes change them. From then on,
+     * reads see those changes and have no side effects, such as starting a stopped engine.
+     */
+    default void watch() {}
+
     /** Closes all connections. Detached commands on the hosts keep running. */
     @Override
     void close();

@@ -16,10 +16,17 @@ public final class SshHostConnections implements HostConnections {
     private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
 
     private final SshConnections connections = SshConnections.fromEnvironment();
+    private volatile boolean watching;
+
+    @Override
+    public void watch() {
+        watching = true;
+    }
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, Duration.ZERO, _ -> {});
+        Connection connection = connect(host, outputs, Duration.ZERO, _ -> {});
+        return watching ? new PassiveConnection(host.label(), connection) : connection;
     }
 
     @Override

@@ -138,6 +138,18 @@ public record LoadedTopology(
         return list.toString();
     }
 
+    /** Returns the values of the sensitive variables of a topology that was read without errors. */
+    public static SortedMap<String, Value> sensitiveVariables(
+            SkepCommand skep, Components components, Topology topology, VariableOptions variables) {
+        return readSensitiveVariables(
+                skep,
+                components,
+                topology.sources(),
+                topology.variables(),
+                variables.inputs(skep.directory()),
+                new Diagnostics());
+    }
+
     private static ValueResolver resolver(
             SkepCommand skep,
             Components components,

@@ -28,6 +28,7 @@ public final class SkepCommand {
     private final CommandContext context;
     private volatile boolean changed;
     private String invocationPrefix = "";
+    private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
 
     public SkepCommand(CommandContext context) {
         this.context = context;
@@ -88,7 +89,12 @@ public final class SkepCommand {
 
     /** Returns the current workspace. */
     public Workspace workspace() {
-        return Workspace.current(directory(), context.environment());
+        return pinnedWorkspace.orElseGet(() -> Workspace.current(directory(), context.environment()));
+    }
+
+    /** Stays in the current workspace, even if the user selects another while this command runs. */
+    public void pinWorkspace() {
+        pinnedWorkspace = Optional.of(workspace());
     }
 
     /** Returns the environment with the workspace's name added, so that the topology can read it. */

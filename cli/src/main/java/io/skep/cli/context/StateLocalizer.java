@@ -12,10 +12,10 @@ import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Adapts a loaded state to the machine that runs skep. A state may be shared by several users, but it contains paths to
@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class StateLocalizer {
     private final SkepCommand skep;
-    private final Map<Address, Entries> configuredSpecs = new HashMap<>();
+    private final Map<Address, Entries> configuredSpecs = new ConcurrentHashMap<>();
     private Optional<State> lastLoadedState = Optional.empty();
 
     public StateLocalizer(SkepCommand skep) {

@@ -34,6 +34,7 @@ import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
+import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.failure.PreflightFailure;
@@ -65,6 +66,7 @@ public final class CommandSession implements AutoCloseable {
     private final RejectionTracker rejectionTracker;
     private final StateLocalizer stateLocalizer;
     private boolean policyViolated;
+    private Optional<StateStore> watchedStore = Optional.empty();
     private Optional<StateStore> lockedStore = Optional.empty();
     private Optional<RefreshSnapshot> refreshUnderLock = Optional.empty();
     private SortedMap<String, Value> priorOutputs = new TreeMap<>();
@@ -166,10 +168,40 @@ public final class CommandSession implements AutoCloseable {
 
     /** Loads the topology in the working directory and reports its diagnostics. */
     private LoadedTopology loadTopology() {
-        LoadedTopology loaded = LoadedTopology.read(skep, components, options.variables());
+        LoadedTopology loaded = readTopology();
         reporter.diagnostics(loaded.problems(), loaded.sources());
+        return loaded;
+    }
+
+    /** Loads the topology in the working directory without reporting anything. */
+    public LoadedTopology readTopology() {
+        LoadedTopology loaded = LoadedTopology.read(skep, components, options.variables());
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
+    }
+
+    /** Returns the values of a topology's sensitive variables. */
+    public SortedMap<String, Value> sensitiveVariables(Topology topology) {
+        return LoadedTopology.sensitiveVariables(skep, components, topology, options.variables());
+    }
+
+    /**
+     * Turns this into a session that keeps reading, from several threads. It stays in its workspace, shares one
+     * connection to the backend and shows no progress.
+     *
+     * @return the shared store, for reading the lock and the journal
+     */
+    public BackendStateStore startWatching() {
+        skep.pinWorkspace();
+        BackendStateStore store = backend().store();
+        watchedStore = Optional.of(DecoratedStore.unlocked(stateLocalizer.wrap(store)));
+        connections.watch();
+        return store;
+    }
+
+    /** Returns the connections to the hosts. */
+    public HostConnections connections() {
+        return connections;
     }
 
     /** An action that needs a valid topology. */
@@ -259,7 +291,9 @@ public final class CommandSession implements AutoCloseable {
                     if (event instanceof Event.StepStarted) {
                         skep.markChanged();
                     }
-                    listener.onEvent(event);
+                    if (watchedStore.isEmpty()) {
+                        listener.onEvent(event);
+                    }
                 },
                 skep.context().clock(),
                 () -> UUID.randomUUID().toString(),
@@ -293,6 +327,9 @@ public final class CommandSession implements AutoCloseable {
     public StateStore store() {
         if (lockedStore.isPresent()) {
             return lockedStore.get();
+        }
+        if (watchedStore.isPresent()) {
+            return watchedStore.get();
         }
         StateStore store = stateLocalizer.wrap(backend().store());
         return options.lock().isLockEnabled() ? store : DecoratedStore.unlocked(store);

@@ -7,8 +7,11 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
+import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ public final class RoutingConnections implements HostConnections {
     private @Nullable SimulationFile file;
     private @Nullable SimulatedFleet fleet;
     private @Nullable HostConnections delegate;
+    private boolean watching;
+    private List<Long> loadedVersion = List.of();
 
     /**
      * Creates the router.
@@ -46,19 +51,41 @@ public final class RoutingConnections implements HostConnections {
     private synchronized SimulatedFleet fleet() {
         SimulatedFleet current = fleet;
         if (current == null) {
-            SimulationFile simulationFile =
-                    new SimulationFile(dataDirectory.resolve("simulated").resolve("world"));
+            SimulationFile simulationFile = new SimulationFile(worldFile());
             file = simulationFile;
-            current = SimulatedFleet.load(dataDirectory, simulationFile, clock);
+            // A watcher's writes would overwrite those of an apply in another process.
+            SimulationStore store = watching ? SimulationStore.NONE : simulationFile;
+            current = SimulatedFleet.load(dataDirectory, simulationFile.entries(), store, clock);
             fleet = current;
         }
         return current;
+    }
+
+    private Path worldFile() {
+        return dataDirectory.resolve("simulated").resolve("world");
+    }
+
+    @Override
+    public synchronized void watch() {
+        watching = true;
+        File world = worldFile().toFile();
+        List<Long> version = List.of(world.lastModified(), world.length());
+        if (!version.equals(loadedVersion)) {
+            loadedVersion = version;
+            fleet = null;
+        }
+        if (delegate != null) {
+            delegate.watch();
+        }
     }
 
     private synchronized HostConnections delegate() {
         HostConnections current = delegate;
         if (current == null) {
             current = delegateFactory.get();
+            if (watching) {
+                current.watch();
+            }
             delegate = current;
         }
         return current;

@@ -108,10 +108,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     /**
-     * Loads the fleet that is stored in a file. Every change is written to the file before any client can observe it.
+     * Loads a fleet from stored entries. Every change is written to the store before any client can observe it.
      */
-    static SimulatedFleet load(Path dataDirectory, SimulationFile file, Pace clock) {
-        return new SimulatedFleet(dataDirectory, file.entries(), file, clock, Fate.KIND);
+    static SimulatedFleet load(
+            Path dataDirectory, SortedMap<String, String> entries, SimulationStore store, Pace clock) {
+        return new SimulatedFleet(dataDirectory, entries, store, clock, Fate.KIND);
     }
 
     /** Returns the machines, for use by the simulated driver. */

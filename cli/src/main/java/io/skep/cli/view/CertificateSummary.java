@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Summarizes the certificates in a refresh result: when they expire and which ones need attention. */
-record CertificateSummary(RefreshResult refresh) {
+public record CertificateSummary(RefreshResult refresh) {
 
     private static final String VALID = "valid";
     private static final String CERTIFICATE = "certificate";
@@ -46,7 +46,7 @@ record CertificateSummary(RefreshResult refresh) {
     }
 
     /** Returns one message for each certificate that needs attention. */
-    List<String> problems() {
+    public List<String> problems() {
         List<String> problems = new ArrayList<>();
         refresh.observed()
                 .forEach((address, observed) -> statusOf(address, observed)
@@ -56,7 +56,7 @@ record CertificateSummary(RefreshResult refresh) {
     }
 
     /** Returns the certificate expiry time from a resource's outputs. */
-    static Optional<String> expiry(Entries outputs) {
+    public static Optional<String> expiry(Entries outputs) {
         return Values.textOf(outputs, "certificate_expires").or(() -> Values.textOf(outputs, "expires"));
     }
 
@@ -87,7 +87,7 @@ record CertificateSummary(RefreshResult refresh) {
      * Returns whether a change affects only the certificate status, as when a certificate nears its expiry. No user
      * caused such a change, so it is reported separately from drift.
      */
-    static boolean isStatusOnlyChange(Change change) {
+    public static boolean isStatusOnlyChange(Change change) {
         return change instanceof Change.Update update
                 && KINDS_WITH_CERTIFICATES.contains(update.address().kind())
                 && update.differences().stream().allMatch(difference -> STATUS_PATHS.contains(difference.path()));

@@ -241,6 +241,9 @@ public final class FakeSwarm {
         nodeSpec.set("Labels", EngineJson.object());
         node.set("Spec", nodeSpec);
         node.set("Description", EngineJson.object().put("Hostname", engine.name()));
+        node.withObject("/Description/Resources")
+                .put("NanoCPUs", 4_000_000_000L)
+                .put("MemoryBytes", 8L << 30);
         node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
         String nodeId = store.add("nodes", "node" + id, node);
         attach(engine, nodeId);

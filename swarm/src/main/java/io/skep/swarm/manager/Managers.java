@@ -95,6 +95,19 @@ public final class Managers {
         };
     }
 
+    /** Returns the given host as a search result if it is a manager that serves requests. If not, {@link #find} says why. */
+    public static Optional<SearchResult> reach(ReadContext context, Address host) throws InterruptedException {
+        try {
+            EngineReader engine = HostEngines.reader(context, host);
+            Membership membership = Membership.of(engine);
+            return unusableReason(context, host, membership).isEmpty()
+                    ? Optional.of(new SearchResult.Reached(host, engine, membership))
+                    : Optional.empty();
+        } catch (RemoteException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Searches for a manager that responds, without retrying. */
     public static SearchResult find(ReadContext context) throws InterruptedException {
         List<String> failures = new ArrayList<>();

@@ -31,11 +31,12 @@ public final class SwarmStatusReader {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> Optional.empty();
             case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
-            case Managers.SearchResult.Reached reached -> Optional.of(readFromManager(context, reached));
+            case Managers.SearchResult.Reached reached -> Optional.of(readFromManager(context, reached, true));
         };
     }
 
-    private static SwarmStatus readFromManager(ReadContext context, Managers.SearchResult.Reached reached)
+    /** Reads the status. Unless {@code queryHosts} is set, the nodes have no engine error and no certificate. */
+    static SwarmStatus readFromManager(ReadContext context, Managers.SearchResult.Reached reached, boolean queryHosts)
             throws RemoteException, InterruptedException {
         EngineReader manager = reached.engine();
         List<List<ObjectNode>> lists = FanOut.map(
@@ -47,7 +48,7 @@ public final class SwarmStatusReader {
         return new SwarmStatus(
                 reached.membership().clusterId(),
                 manager.host(),
-                nodeStatuses(context, nodes),
+                nodeStatuses(context, nodes, queryHosts),
                 serviceStatuses(context, services, tasks),
                 SubnetUsageCounter.count(networks, services, tasks),
                 CertificateExpiry.parse(reached.membership()
@@ -57,7 +58,7 @@ public final class SwarmStatusReader {
                         .asString("")));
     }
 
-    private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes)
+    private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes, boolean queryHosts)
             throws InterruptedException {
         Map<String, Address> hosts = new TreeMap<>();
         context.outputs("node")
@@ -81,8 +82,10 @@ public final class SwarmStatusReader {
                     node.path("Spec").path("Availability").asString(""),
                     description.path("Engine").path("EngineVersion").asString(""),
                     node.path("Status").path("Addr").asString(""),
-                    host.isPresent() && !state.equals("ready") ? readEngineError(context, host.get()) : "",
-                    host.isPresent() ? readCertificateExpiry(context, host.get()) : Optional.empty());
+                    queryHosts && host.isPresent() && !state.equals("ready")
+                            ? readEngineError(context, host.get())
+                            : "",
+                    queryHosts && host.isPresent() ? readCertificateExpiry(context, host.get()) : Optional.empty());
         }));
         statuses.sort(java.util.Comparator.comparing(NodeStatus::manager)
                 .reversed()

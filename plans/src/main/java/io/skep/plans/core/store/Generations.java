@@ -66,7 +66,8 @@ public final class Generations {
         return codec.snapshot(bytes, backend.location() + "/" + ObjectName.SNAPSHOT.of(serial));
     }
 
-    private List<JournalEntry> readJournal(long serial) {
+    /** Returns the readable entries of a serial's journal, which another process may still be writing. */
+    public List<JournalEntry> readJournal(long serial) {
         try {
             return backend
                     .read(ObjectName.JOURNAL.of(serial))

@@ -1,0 +1,153 @@
+package io.skep.cli.ui.watch;
+
+import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.session.CommandSession;
+import io.skep.plans.apply.Pace;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.refresh.HostAccess;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.resource.Address;
+import io.skep.provision.doctor.Finding;
+import io.skep.swarm.status.ServiceStatus;
+import io.skep.swarm.status.SwarmOverview;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Keeps the readings of one fleet current for all open pages. It reads only while a page asks, takes no lock and changes
+ * nothing. Thread-safe.
+ */
+public final class FleetWatcher implements AutoCloseable {
+
+    /** A change in the swarm makes doctor run early, but no sooner than this many intervals after its last run. */
+    private static final int DOCTOR_PAUSE_INTERVALS = 6;
+
+    /**
+     * The pauses between reads.
+     *
+     * @param live for the state, the swarm and logs, which need only the backend and one manager
+     * @param drift for the refresh of every resource
+     * @param doctor for doctor's checks; zero turns them off
+     */
+    public record Intervals(Duration live, Duration drift, Duration doctor) {}
+
+    /** Runs doctor's checks. */
+    public interface Diagnosis {
+        List<Finding> run(Topology topology, LoadedTopology loaded) throws InterruptedException;
+    }
+
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final KnownSecrets secrets = new KnownSecrets();
+    private final Map<String, Poller<LogTail>> logs = new ConcurrentHashMap<>();
+    private final CommandSession session;
+    private final Intervals intervals;
+    private final Diagnosis diagnosis;
+    private final Pace clock;
+    private final StateWatcher stateWatcher;
+    private final Poller<StateReading> state;
+    private final Poller<Optional<SwarmOverview>> swarm;
+    private final Poller<HostsReading> hosts;
+    private final Poller<List<Finding>> doctor;
+
+    /** Creates a watcher for a topology that was read without errors. Fails if the backend cannot be read. */
+    public FleetWatcher(CommandSession session, LoadedTopology loaded, Intervals intervals, Diagnosis diagnosis) {
+        this.session = session;
+        this.intervals = intervals;
+        this.diagnosis = diagnosis;
+        this.clock = session.skep().context().clock();
+        this.stateWatcher = new StateWatcher(session, loaded, secrets);
+        this.state = new Poller<>(intervals.live(), clock, executor);
+        this.swarm = new Poller<>(intervals.live(), clock, executor);
+        this.hosts = new Poller<>(intervals.drift(), clock, executor);
+        this.doctor = new Poller<>(intervals.doctor(), clock, executor);
+    }
+
+    /** Returns the secrets to keep out of every response. */
+    public KnownSecrets secrets() {
+        return secrets;
+    }
+
+    /** Starts the reads that are due, and returns the latest readings without waiting for them. */
+    public FleetReadings poll() {
+        state.poll(stateWatcher::read);
+        FleetReadings readings = new FleetReadings(
+                state.latest(),
+                swarm.latest(),
+                hosts.latest(),
+                doctor.latest(),
+                intervals.doctor().isPositive());
+        readings.state().value().ifPresent(stored -> pollCluster(stored, readings));
+        return readings;
+    }
+
+    private void pollCluster(StateReading stored, FleetReadings readings) {
+        Optional<Address> lastManager = readings.overview().map(SwarmOverview::manager);
+        swarm.poll(() -> SwarmOverview.read(readContext(stored), lastManager));
+        // During an apply, a refresh would compete with it and report its work as drift.
+        if (stored.isChanging() || !readings.swarm().isKnown()) {
+            return;
+        }
+        Object trigger = trigger(stored, readings);
+        hosts.poll(() -> HostsReading.read(operationContext(stored), stored.state()), trigger, intervals.live());
+        if (readings.doctorEnabled() && readings.hosts().isKnown()) {
+            doctor.poll(() -> diagnose(stored), trigger, intervals.live().multipliedBy(DOCTOR_PAUSE_INTERVALS));
+        }
+    }
+
+    /** Returns what the cheap reads know about the hosts. When it changes, the expensive reads are outdated. */
+    private static Object trigger(StateReading stored, FleetReadings readings) {
+        return List.of(
+                stored.state().serial(),
+                readings.swarm().error().isPresent(),
+                readings.overview().map(overview -> overview.status().nodes()).orElse(List.of()));
+    }
+
+    private List<Finding> diagnose(StateReading stored) throws InterruptedException {
+        if (stored.state().resources().isEmpty()) {
+            return List.of();
+        }
+        session.connections().watch();
+        Topology topology = stored.loaded().topology().orElseThrow();
+        return diagnosis.run(topology.withName(stored.state().topology()), stored.loaded());
+    }
+
+    /** Like {@link #poll}, for a service's logs. Returns empty if the swarm is not known to have that service. */
+    public Optional<Reading<LogTail>> pollLogs(String name) {
+        List<ServiceStatus> services = swarm.latest()
+                .value()
+                .flatMap(overview -> overview)
+                .map(overview -> overview.status().services())
+                .orElse(List.of());
+        logs.keySet().retainAll(services.stream().map(ServiceStatus::name).toList());
+        return services.stream()
+                .filter(service -> service.name().equals(name))
+                .findFirst()
+                .map(service -> {
+                    StateReading stored = state.latest().value().orElseThrow();
+                    Poller<LogTail> poller =
+                            logs.computeIfAbsent(name, _ -> new Poller<>(intervals.live(), clock, executor));
+                    poller.poll(() -> LogTail.read(readContext(stored), clock, name, service.desired()));
+                    return poller.latest();
+                });
+    }
+
+    private ReadContext readContext(StateReading stored) {
+        return HostAccess.of(operationContext(stored), stored.state()).readContext();
+    }
+
+    private OperationContext operationContext(StateReading stored) {
+        session.connections().watch();
+        return session.operationContext(stored.loaded().resolver(), _ -> {});
+    }
+
+    @Override
+    public void close() {
+        executor.shutdownNow();
+    }
+}

@@ -1,0 +1,85 @@
+package io.skep.cli.ui.watch;
+
+import io.skep.plans.apply.Pace;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.logs.ServiceLogs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The most recent log lines of a service, oldest first.
+ *
+ * @param notices the reasons why lines may be missing
+ */
+public record LogTail(List<Line> lines, List<String> notices) {
+
+    private static final int MAX_LINES = 1000;
+    private static final int MIN_LINES_PER_TASK = 5;
+    private static final int MAX_LINES_PER_TASK = 200;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    /** A line that a task printed. */
+    public record Line(String task, Instant at, boolean stderr, String text) {}
+
+    /** Reads the lines. A manager waits forever for the logs of an unresponsive node, so this returns what arrives in time. */
+    static LogTail read(ReadContext context, Pace clock, String service, long tasks)
+            throws RemoteException, InterruptedException {
+        int tail = Math.clamp(MAX_LINES / Math.max(1, tasks), MIN_LINES_PER_TASK, MAX_LINES_PER_TASK);
+        Collector collector = new Collector();
+        ServiceLogs logs = new ServiceLogs(
+                context,
+                clock,
+                new ServiceLogs.LogRequest(service, false, Integer.toString(tail), Optional.empty()),
+                collector);
+        FutureTask<Boolean> stream = new FutureTask<>(() -> {
+            logs.stream();
+            return true;
+        });
+        Thread.startVirtualThread(stream);
+        try {
+            stream.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException _) {
+            collector.onNotice("Some nodes did not send their logs within " + TIMEOUT.toSeconds() + " seconds.");
+        } catch (ExecutionException e) {
+            throw new RemoteException(
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()), true, e);
+        } finally {
+            stream.cancel(true);
+        }
+        return collector.result();
+    }
+
+    private static final class Collector implements ServiceLogs.LogListener {
+        private final List<Line> lines = new ArrayList<>();
+        private final List<String> notices = new ArrayList<>();
+
+        @Override
+        public synchronized void onLine(String taskName, Instant timestamp, boolean stderr, String text) {
+            lines.add(new Line(taskName, timestamp, stderr, text));
+        }
+
+        @Override
+        public synchronized void onNotice(String text) {
+            notices.add(text);
+        }
+
+        synchronized LogTail result() {
+            return new LogTail(
+                    lines.stream()
+                            .sorted(Comparator.comparing(Line::at))
+                            .skip(Math.max(0, lines.size() - MAX_LINES))
+                            .toList(),
+                    List.copyOf(notices));
+        }
+    }
+}

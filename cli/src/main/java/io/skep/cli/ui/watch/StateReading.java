@@ -1,0 +1,22 @@
+package io.skep.cli.ui.watch;
+
+import io.skep.cli.context.LoadedTopology;
+import io.skep.plans.core.state.State;
+import java.util.Optional;
+
+/**
+ * The stored side of the fleet.
+ *
+ * @param state the state, with the journal of a running apply replayed; it has no resources before the first apply
+ * @param operation the operation that holds the lock
+ * @param loaded the last topology that was read without errors
+ * @param topologyError the first error in the topology, if it could not be read again
+ */
+public record StateReading(
+        State state, Optional<RunningOperation> operation, LoadedTopology loaded, Optional<String> topologyError) {
+
+    /** Returns whether another process is changing the cluster right now. */
+    public boolean isChanging() {
+        return operation.filter(RunningOperation::isAtWork).isPresent();
+    }
+}

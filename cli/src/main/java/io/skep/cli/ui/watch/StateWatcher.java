@@ -1,0 +1,76 @@
+package io.skep.cli.ui.watch;
+
+import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.session.CommandSession;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.store.LockHolder;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads the lock, the journal and the state, without taking the lock. One thread uses it at a time. */
+final class StateWatcher {
+
+    private final CommandSession session;
+    private final BackendStateStore store;
+    private final KnownSecrets secrets;
+    private LoadedTopology loaded;
+    private Optional<String> topologyError = Optional.empty();
+    private Optional<State> finishedState = Optional.empty();
+    private Optional<Long> serial;
+
+    StateWatcher(CommandSession session, LoadedTopology loaded, KnownSecrets secrets) {
+        this.session = session;
+        this.store = session.startWatching();
+        this.secrets = secrets;
+        this.loaded = loaded;
+        this.serial = store.generations().latestSerial();
+        secrets.learn(session, loaded);
+    }
+
+    StateReading read() {
+        Optional<LockHolder> holder = store.leases().holder();
+        Optional<Long> latest = store.generations().latestSerial();
+        // An apply may have brought new secrets. Otherwise the topology is not read again, because that runs its
+        // programs.
+        if (!latest.equals(serial) || topologyError.isPresent()) {
+            finishedState = Optional.empty();
+            reloadTopology();
+            serial = latest;
+        }
+        List<JournalEntry> journal = finishedState.isPresent()
+                ? List.of()
+                : latest.map(store.generations()::readJournal).orElse(List.of());
+        State state = finishedState.or(session.store()::load).orElseGet(this::emptyState);
+        // The state of a serial never changes after its journal is closed, so a large one is downloaded only once.
+        if (journal.stream().anyMatch(JournalEntry.Closed.class::isInstance)) {
+            finishedState = Optional.of(state);
+        }
+        return new StateReading(
+                state,
+                holder.map(lock ->
+                        RunningOperation.of(lock.record(), store.leases().health(lock), journal)),
+                loaded,
+                topologyError);
+    }
+
+    private void reloadTopology() {
+        LoadedTopology reloaded = session.readTopology();
+        topologyError = reloaded.problems().stream()
+                .filter(problem -> problem.severity() == Severity.ERROR)
+                .findFirst()
+                .map(Diagnostic::summary);
+        if (reloaded.topology().isPresent()) {
+            secrets.learn(session, reloaded);
+            loaded = reloaded;
+        }
+    }
+
+    private State emptyState() {
+        return new State("none", 0, loaded.topology().orElseThrow().name(), new TreeMap<>(), new TreeMap<>());
+    }
+}

@@ -1,0 +1,121 @@
+// The views of networks, certificates, drift and doctor's findings.
+
+import { element } from "../dom.js";
+import { capitalize, matches } from "../format.js";
+import { table, worstFirst } from "../table.js";
+import { badge, card, command, empty, heading, meter, prose, time, toneIcon } from "../widgets.js";
+
+/** @import {Finding, Page} from "../types.js" */
+
+const CERTIFICATE_KINDS = { swarm_ca: "Swarm CA", node: "Swarm node", tls_ca: "TLS CA", engine: "Engine", client: "Client" };
+const MAX_HOSTS = 12;
+
+/** @param {Page} page */
+export function findNetworks(page) {
+  return page.fleet.networks.filter((network) => matches(page.query, [network.name, network.subnet]));
+}
+
+/** @param {Page} page */
+export function networkTable(page) {
+  const list = table(page, "networks", worstFirst(findNetworks(page)), [
+    { title: "Network", value: (network) => `${network.name} ${network.subnet}`, cell: (network) => element("span.name", {}, network.name) },
+    { title: "Subnet", value: (network) => network.subnet, cell: (network) => element("span.mono", {}, network.subnet) },
+    {
+      title: "Addresses used",
+      value: (network) => network.used / network.capacity,
+      cell: ({ used, capacity, tone }) => meter(used, capacity, tone, `${used} / ${capacity}`),
+    },
+    { title: "Free", wide: true, value: (network) => network.capacity - network.used },
+  ]);
+  return card(page, { title: "Subnets", source: "swarm" }, list || empty(page, "swarm", "No swarm networks."));
+}
+
+/** @param {Page} page */
+export function networksView(page) {
+  return [heading("Networks", "Tasks, services and nodes each take an address. A full subnet keeps new tasks from starting."), networkTable(page)];
+}
+
+/** @param {Page} page */
+export function certificatesView(page) {
+  const found = page.fleet.certificates.filter((certificate) => matches(page.query, [certificate.name, CERTIFICATE_KINDS[certificate.kind]]));
+  const list = table(page, "certificates", found, [
+    { title: "Name", value: ({ name, kind }) => `${name} ${kind}`, cell: ({ name }) => element("span.name", {}, name) },
+    {
+      title: "Status",
+      value: ({ tone }) => tone,
+      cell: ({ tone }) => badge(tone, tone === "ok" ? "valid" : tone === "error" ? "expired" : "expires soon"),
+    },
+    { title: "Kind", value: ({ kind }) => CERTIFICATE_KINDS[kind] },
+    { title: "Expires", value: ({ expires }) => expires, cell: ({ expires }) => time(expires) },
+    { title: "Date (UTC)", wide: true, value: ({ expires }) => expires.slice(0, 10) },
+  ]);
+  return [
+    heading("Certificates", "Engines renew their swarm node certificates by themselves. An apply renews the TLS certificates."),
+    card(page, { title: "By expiry", source: "hosts" }, list || empty(page, "hosts", "No certificates were found.")),
+  ];
+}
+
+/** @param {Page} page */
+export function driftView(page) {
+  const found = page.fleet.drift.filter((drift) => matches(page.query, [drift.address, ...drift.attributes]));
+  const list = table(page, "drift", found, [
+    { title: "Resource", value: ({ address }) => address, cell: ({ address }) => element("span.name.mono", {}, address) },
+    { title: "Status", value: ({ gone }) => Number(gone), cell: ({ gone }) => (gone ? badge("error", "removed") : badge("warning", "changed")) },
+    {
+      title: "Attributes",
+      value: ({ attributes }) => attributes.join(),
+      cell: ({ attributes }) => element("span.chips", {}, attributes.map((name) => element("span.chip", {}, name))),
+    },
+  ]);
+  return [
+    heading("Drift", "What was changed outside of skep. A plan shows the values, and an apply restores them."),
+    card(page, { title: "Resources", source: "hosts", note: command(page, `${page.fleet.invocation} plan`) }, list || empty(page, "hosts", "No drift.")),
+  ];
+}
+
+/**
+ * @param {Page} page
+ * @param {Finding[]} findings
+ */
+export function findingCard(page, findings) {
+  const items = findings
+    .filter((finding) => matches(page.query, [finding.check, finding.message, ...finding.hosts]))
+    .map(({ tone, check, hosts, message, remedy }) =>
+      element(
+        `li.problem.${tone}`,
+        {},
+        toneIcon(tone),
+        element(
+          ".problem-text",
+          {},
+          element("span.name", {}, capitalize(message)),
+          element("p", {}, prose(remedy)),
+          element(
+            "span.chips",
+            {},
+            hosts.slice(0, MAX_HOSTS).map((host) => element("span.chip", {}, host)),
+            hosts.length > MAX_HOSTS && `and ${hosts.length - MAX_HOSTS} more`,
+          ),
+        ),
+        element("span.note", {}, check),
+      ),
+    );
+  const off = page.fleet.sources.doctor.polling === "off";
+  return card(
+    page,
+    { title: "Findings", source: "doctor", note: command(page, `${page.fleet.invocation} doctor`) },
+    items.length > 0
+      ? element("ul.problems", {}, items)
+      : off
+        ? element("p.empty", {}, "These checks are turned off by -doctor-interval=0.")
+        : empty(page, "doctor", "Doctor found nothing."),
+  );
+}
+
+/** @param {Page} page */
+export function doctorView(page) {
+  return [
+    heading("Doctor", "Checks of clocks, disks, kernels, DNS and engines. Run the command to check the ports between hosts too."),
+    findingCard(page, page.fleet.findings),
+  ];
+}

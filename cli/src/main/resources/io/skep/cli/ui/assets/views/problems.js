@@ -1,0 +1,80 @@
+// The problems, and the operation that another process is running.
+
+import { element } from "../dom.js";
+import { capitalize, count, matches } from "../format.js";
+import { card, command, itemLink, prose, route, showAll, time, toneIcon } from "../widgets.js";
+
+/** @import {Operation, Page, Problem, Tone} from "../types.js" */
+
+const INITIAL_PROBLEMS = 6;
+const MAX_STEPS = 8;
+
+/**
+ * @param {Page} page
+ * @param {Problem[]} problems
+ */
+export function problemCard(page, problems) {
+  const found = problems.filter((problem) => matches(page.query, [problem.title, problem.detail]));
+  const shown = page.expanded.has("problems") ? found : found.slice(0, INITIAL_PROBLEMS);
+  const items = shown.map((problem) =>
+    element(
+      `li.problem.${problem.tone}`,
+      { "data-key": problem.title },
+      toneIcon(problem.tone),
+      element(
+        ".problem-text",
+        {},
+        problem.view ? itemLink(route(problem.view, problem.subject), problem.title) : element("span.name", {}, problem.title),
+        problem.detail && element("p", {}, prose(problem.detail)),
+      ),
+      command(page, problem.command),
+    ),
+  );
+  return (
+    found.length > 0 &&
+    card(
+      page,
+      { title: "Problems", source: "state" },
+      element("ul.problems", {}, items),
+      shown.length < found.length && showAll("problems", `Show all ${found.length}`),
+    )
+  );
+}
+
+/**
+ * @param {Page} page
+ * @param {Operation} operation
+ */
+export function operationCard(page, { name, who, since, changing, done, running, failed, recent }) {
+  const note = element("span", {}, `${who} · started `, time(since));
+  return card(
+    page,
+    { title: `${capitalize(name)} in progress`, source: "state", note },
+    changing
+      ? element(
+          ".operation",
+          {},
+          steps("busy", `${count(running.length, "step")} running`, running, running.length),
+          steps("ok", `${count(done, "step")} done`, recent, done),
+          failed.length > 0 && steps("error", `${count(failed.length, "step")} failed`, failed, failed.length),
+        )
+      : element("p.empty", {}, "It holds the state lock and has not changed anything."),
+  );
+}
+
+/**
+ * @param {Tone} tone
+ * @param {string} title
+ * @param {string[]} titles
+ * @param {number} total
+ */
+function steps(tone, title, titles, total) {
+  const shown = titles.slice(0, MAX_STEPS);
+  return element(
+    "",
+    {},
+    element("h3", {}, title),
+    element("ul", {}, shown.map((step) => element("li", {}, toneIcon(tone), step))),
+    total > shown.length && element("p.note", {}, `and ${total - shown.length} more`),
+  );
+}

@@ -1,0 +1,118 @@
+// The services as a table, and the page of one service with its logs.
+
+import { element } from "../dom.js";
+import { count, matches, relative, shellQuote, sum } from "../format.js";
+import { STATUS_COLUMN, table, worstFirst } from "../table.js";
+import { badge, card, command, empty, facts, heading, itemLink, meter, prose, route } from "../widgets.js";
+import { problemCard } from "./problems.js";
+import { image, taskCard } from "./tasks.js";
+
+/** @import {LogLine, Page, Service} from "../types.js" */
+
+const CLOCK = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
+
+/** @param {Page} page */
+export function findServices(page) {
+  return page.fleet.services.filter((service) => matches(page.query, [service.name, service.status, service.image, service.mode]));
+}
+
+/** @param {Service} service */
+function replicas({ running, desired, tone }) {
+  return meter(running, desired, running < desired ? tone : "ok", `${running} / ${desired}`);
+}
+
+/** @param {Service} service */
+function rollout({ rollout: progress, desired, update, tone }) {
+  const verb = update.startsWith("rollback") ? "rolled back" : "updated";
+  if (progress) return meter(progress.updated, desired, tone, `${progress.updated} / ${desired} ${verb}`);
+  return update && element("span.note", {}, verb);
+}
+
+/**
+ * @param {Page} page
+ * @param {string} title
+ */
+export function serviceTable(page, title) {
+  const list = table(page, "services", worstFirst(findServices(page)), [
+    {
+      title: "Service",
+      value: (service) => service.name,
+      cell: (service) => [itemLink(route("services", service.name), service.name), !service.managed && element("span.chip", {}, "unmanaged")],
+    },
+    STATUS_COLUMN,
+    { title: "Tasks", value: (service) => service.running, cell: replicas },
+    { title: "Rollout", wide: true, value: (service) => service.update, cell: rollout },
+    { title: "Failed tasks", wide: true, value: (service) => service.failures.count || "" },
+    { title: "Mode", wide: true, value: (service) => service.mode },
+    { title: "Image", wide: true, value: (service) => service.image, cell: (service) => image(service.image) },
+  ]);
+  return card(page, { title, source: "swarm" }, list || empty(page, "swarm", "No services."));
+}
+
+/** @param {Page} page */
+export function servicesView(page) {
+  const { services } = page.fleet;
+  const tasks = sum(services, (service) => service.running);
+  return [heading("Services", `${count(services.length, "service")}, ${count(tasks, "task")}`), serviceTable(page, "All services")];
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+export function serviceView(page, name) {
+  const { fleet } = page;
+  const service = fleet.services.find((candidate) => candidate.name === name);
+  if (!service) return [heading(name), empty(page, "swarm", "The swarm has no such service.")];
+  return [
+    heading(name, service.image, badge(service.tone, service.status)),
+    problemCard(page, fleet.problems.filter((problem) => problem.view === "services" && problem.subject === name)),
+    card(
+      page,
+      { title: "Details", source: "swarm" },
+      facts([
+        ["Tasks", replicas(service)],
+        ["Mode", service.mode],
+        ["Managed by skep", service.managed ? "yes" : "no"],
+        ["Recently failed tasks", service.failures.count],
+        ["Rollout", rollout(service)],
+        ["Rollout message", service.rollout?.message],
+      ]),
+    ),
+    logCard(page, name),
+    taskCard(page, service.tasks.map((task) => ({ ...task, service: name }))),
+  ];
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+function logCard(page, name) {
+  const { logs } = page;
+  const lines = logs?.value?.lines.filter((line) => matches(page.query, [line.task, line.text])) ?? [];
+  const staleness = logs?.stale && `${logs.at ? `Stale: read ${relative(logs.at)}.` : "The logs cannot be read."} ${logs.error ?? ""}`;
+  const notices = [staleness, ...(logs?.value?.notices ?? [])];
+  return card(
+    page,
+    { title: "Logs", source: "swarm", note: command(page, `${page.fleet.invocation} logs ${shellQuote(name)} -follow`) },
+    notices.map((notice) => notice && element("p.banner.warning", {}, prose(notice))),
+    lines.length > 0
+      ? element(".logs", { "data-key": "logs", tabindex: 0, role: "region", "aria-label": "Log lines" }, element("", {}, lines.map(logLine)))
+      : logs?.value
+        ? empty(page, "swarm", "The tasks have printed nothing.")
+        : !staleness && element("p.empty", {}, "Reading…"),
+  );
+}
+
+/** @param {LogLine} line */
+function logLine({ task, at, stderr, text }) {
+  return element(
+    stderr ? ".line.stderr" : ".line",
+    { "data-key": `${task} ${at}` },
+    element("time", { datetime: at, title: at }, CLOCK.format(new Date(at))),
+    element("span.task", { title: task }, task),
+    // eslint-disable-next-line no-control-regex -- programs color their output with escape sequences
+    element("span.text", {}, text.replace(/\x1b\[[\d;]*m/g, "")),
+  );
+}

@@ -1,0 +1,122 @@
+package io.skep.cli.ui;
+
+import static io.skep.cli.ui.ServedFleet.CANARY;
+import static io.skep.cli.ui.ServedFleet.MARKUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.EngineJson;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Uses the page in Chromium, with the keyboard. One session covers everything, because starting a browser takes seconds. */
+@Tag("lab")
+class UiBrowserTest {
+
+    @TempDir
+    private Path directory;
+
+    private final ChromeDriver browser = HeadlessChromium.start();
+
+    @AfterEach
+    void quit() {
+        browser.quit();
+    }
+
+    @Test
+    void the_page_follows_the_fleet_and_shows_data_only_as_text() throws Exception {
+        try (ServedFleet ui = new ServedFleet(directory, ServedFleet.TOPOLOGY, Fate.KIND, "-interval=100ms")) {
+            browser.get(ui.url.resolve("/").toString());
+            awaitText("The token is missing or wrong");
+            browser.manage().logs().get(LogType.BROWSER); // discards the report of that refusal
+
+            browser.get(ui.url.toString());
+            awaitText("Everything is healthy");
+            browser.executeScript("window.sameDocument = true");
+
+            press("/", "onerror w-1", Keys.ENTER, Keys.ENTER);
+            awaitText("host.w[1]");
+            awaitText("note=" + MARKUP);
+            assertNoMarkup();
+
+            ui.log(MARKUP + " " + CANARY);
+            press("3");
+            awaitText("All services");
+            press("j", Keys.ENTER);
+            awaitText(MARKUP + " (sensitive value)");
+            assertNoMarkup();
+
+            ObjectNode service = EngineJson.object().put("Name", "<b>name</b>");
+            service.withObject("/TaskTemplate/ContainerSpec").put("Image", "other:1");
+            ui.swarm().makeByHand("services", service);
+            press(Keys.ESCAPE);
+            awaitText("<b>name</b>");
+            assertNoMarkup();
+
+            for (Map.Entry<String, String> view : Map.of(
+                            "2",
+                            "All hosts",
+                            "4",
+                            "ingress",
+                            "5",
+                            "By expiry",
+                            "6",
+                            "No drift.",
+                            "7",
+                            "Doctor found nothing.")
+                    .entrySet()) {
+                press(view.getKey());
+                awaitText(view.getValue());
+            }
+
+            press("1");
+            ui.world.cut("w-1", Duration.ofHours(1));
+            awaitText("w-1 is unreachable");
+            assertThat(browser.getTitle()).isEqualTo("(1) shop · skep");
+            assertThat(browser.executeScript("return window.sameDocument")).isEqualTo(true);
+            assertThat(browser.manage().logs().get(LogType.BROWSER).getAll())
+                    .as("script errors and violations of the content security policy")
+                    .extracting(LogEntry::getMessage)
+                    .isEmpty();
+
+            ui.stopServer();
+            awaitText("The data below is stale.");
+            assertThat(text()).contains("w-1 is unreachable", "Disconnected");
+        }
+    }
+
+    private void assertNoMarkup() {
+        assertThat(browser.findElements(By.cssSelector("main img, main b"))).isEmpty();
+        assertThat(browser.getPageSource()).doesNotContain(CANARY);
+    }
+
+    private void press(CharSequence... keys) {
+        for (CharSequence key : keys) {
+            browser.switchTo().activeElement().sendKeys(key);
+        }
+    }
+
+    private void awaitText(String expected) throws InterruptedException {
+        Instant deadline = Instant.now().plus(ServedFleet.TIMEOUT);
+        while (!text().contains(expected) && Instant.now().isBefore(deadline)) {
+            Thread.sleep(50);
+        }
+        assertThat(text()).contains(expected);
+    }
+
+    private String text() {
+        return String.valueOf(browser.executeScript("return document.body.innerText"));
+    }
+}

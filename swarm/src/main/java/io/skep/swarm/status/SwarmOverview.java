@@ -1,0 +1,132 @@
+package io.skep.swarm.status;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.ListingEngineReader;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.spec.Services;
+import io.skep.swarm.service.spec.TaskSnapshot;
+import io.skep.swarm.task.TaskInfo;
+import io.skep.swarm.task.TaskListing;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Everything that one manager knows about the swarm. Reading it contacts no other host, so it is cheap enough to poll.
+ *
+ * @param manager the host that was queried
+ * @param tasks all tasks, including the task history
+ * @param nodes the details of each node, by node ID
+ * @param rollouts the updates and rollbacks that have not completed, by service name
+ */
+public record SwarmOverview(
+        Address manager,
+        SwarmStatus status,
+        List<TaskInfo> tasks,
+        Map<String, NodeDetails> nodes,
+        Map<String, Rollout> rollouts) {
+
+    private static final Set<String> UNFINISHED = Set.of("updating", "paused", "rollback_started", "rollback_paused");
+
+    /** An amount of CPU, in billionths of a CPU, and of memory, in bytes. */
+    public record Resources(long nanoCpus, long memoryBytes) {
+        static final Resources NONE = new Resources(0, 0);
+
+        static Resources of(JsonNode resources) {
+            return new Resources(
+                    resources.path("NanoCPUs").asLong(0),
+                    resources.path("MemoryBytes").asLong(0));
+        }
+
+        Resources plus(Resources other) {
+            return new Resources(nanoCpus + other.nanoCpus, memoryBytes + other.memoryBytes);
+        }
+    }
+
+    /** A node's capacity, the part of it that tasks reserve, and its labels as {@code key=value}. */
+    public record NodeDetails(Resources capacity, Resources reserved, List<String> labels) {}
+
+    /** The number of running tasks that have the service's current spec, and the engine's message about the update. */
+    public record Rollout(long updated, String message) {}
+
+    /**
+     * Reads the overview, or returns empty if there is no swarm. Fails if no manager responds.
+     *
+     * @param preferred the manager to try first, because a search waits for every manager that does not respond
+     */
+    public static Optional<SwarmOverview> read(ReadContext context, Optional<Address> preferred)
+            throws RemoteException, InterruptedException {
+        Optional<Managers.SearchResult> known =
+                preferred.isPresent() ? Managers.reach(context, preferred.get()) : Optional.empty();
+        return switch (known.isPresent() ? known.get() : Managers.find(context)) {
+            case Managers.SearchResult.NoSwarm() -> Optional.empty();
+            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Reached reached -> Optional.of(read(context, reached));
+        };
+    }
+
+    private static SwarmOverview read(ReadContext context, Managers.SearchResult.Reached reached)
+            throws RemoteException, InterruptedException {
+        EngineReader manager = new ListingEngineReader(reached.engine());
+        SwarmStatus status = SwarmStatusReader.readFromManager(
+                context, new Managers.SearchResult.Reached(reached.host(), manager, reached.membership()), false);
+        return new SwarmOverview(
+                reached.host(),
+                status,
+                TaskListing.read(context, manager).tasks(),
+                readNodes(manager),
+                readRollouts(manager));
+    }
+
+    private static Map<String, NodeDetails> readNodes(EngineReader manager)
+            throws RemoteException, InterruptedException {
+        Map<String, Resources> reserved = new HashMap<>();
+        for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
+            if (task.path("DesiredState").asString("").equals("running")) {
+                reserved.merge(
+                        task.path("NodeID").asString(""),
+                        Resources.of(task.at("/Spec/Resources/Reservations")),
+                        Resources::plus);
+            }
+        }
+        Map<String, NodeDetails> nodes = new HashMap<>();
+        for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
+            String id = node.path("ID").asString("");
+            List<String> labels = node.at("/Spec/Labels").properties().stream()
+                    .map(label -> label.getKey() + "=" + label.getValue().asString(""))
+                    .sorted()
+                    .toList();
+            nodes.put(
+                    id,
+                    new NodeDetails(
+                            Resources.of(node.at("/Description/Resources")),
+                            reserved.getOrDefault(id, Resources.NONE),
+                            labels));
+        }
+        return nodes;
+    }
+
+    private static Map<String, Rollout> readRollouts(EngineReader manager)
+            throws RemoteException, InterruptedException {
+        Map<String, Rollout> rollouts = new HashMap<>();
+        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
+            if (UNFINISHED.contains(service.at("/UpdateStatus/State").asString(""))) {
+                long updated = Services.currentTasks(manager, service.path("ID").asString("")).stream()
+                        .filter(TaskSnapshot::isRunning)
+                        .count();
+                rollouts.put(
+                        service.at("/Spec/Name").asString(""),
+                        new Rollout(updated, service.at("/UpdateStatus/Message").asString("")));
+            }
+        }
+        return rollouts;
+    }
+}
