@@ -102,6 +102,7 @@ build_host_images() {
 prepare_area() {
     case $1 in
     backends) ready_s3_server ;;
+    clouds) bin/cloud-init-image.sh >/dev/null ;;
     systems)
         bin/lab-image.sh bullseye >/dev/null
         bin/scripted-image.sh sid >/dev/null

@@ -1,0 +1,163 @@
+package io.skep.drivers.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.local.LinuxCapabilities;
+import io.skep.plans.local.LocalProcess;
+import io.skep.plans.remote.CommandResult;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Runs the machines of a mock cloud as containers with systemd, sshd, cloud-init and Docker Engine. Each has a public
+ * and a private address. Both networks are internal, so a guest can reach neither the internet nor a metadata service.
+ */
+public final class LabGuests implements MockCloud.Guests, AutoCloseable {
+
+    /** Decides what a new guest finds on its disk. */
+    public interface FirstBoot {
+        /** Writes the guest's files into a directory that stands for its root directory. */
+        void prepare(String name, byte[] data, Path root) throws IOException;
+    }
+
+    /** Gives the user data to cloud-init through its NoCloud data source. */
+    public static final FirstBoot CLOUD_INIT = (name, data, root) -> {
+        Path seed = Files.createDirectories(root.resolve("var/lib/cloud/seed/nocloud"));
+        Files.write(seed.resolve("user-data"), data);
+        Files.writeString(seed.resolve("meta-data"), "instance-id: " + name + "\n");
+    };
+
+    private final String prefix = "skep-guests-" + UUID.randomUUID().toString().substring(0, 8);
+    private final Map<String, byte[]> running = new ConcurrentHashMap<>();
+    private final Set<String> containers = ConcurrentHashMap.newKeySet();
+    private final Path directory;
+    private final FirstBoot firstBoot;
+    private final String image;
+
+    /** Builds the image if necessary, and creates the networks. The directory holds temporary files. */
+    LabGuests(Path directory, FirstBoot firstBoot) {
+        this.directory = directory;
+        this.firstBoot = firstBoot;
+        this.image = run(List.of(System.getProperty("skep.home") + "/bin/cloud-init-image.sh"))
+                .strip();
+        docker("network", "create", "--internal", prefix + "-public");
+        docker("network", "create", "--internal", prefix + "-private");
+    }
+
+    @Override
+    public Addresses boot(String name, byte[] data) {
+        String container = container(name);
+        try {
+            Path root = Files.createTempDirectory(directory, name).resolve("root");
+            firstBoot.prepare(name, data, Files.createDirectory(root));
+            run(createCommand(container));
+            containers.add(container);
+            docker("cp", root + "/.", container + ":/");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        docker("network", "connect", prefix + "-private", container);
+        docker("start", container);
+        running.put(name, data);
+        return new Addresses(address(name, "public"), address(name, "private"));
+    }
+
+    private List<String> createCommand(String container) throws IOException {
+        List<String> args = new ArrayList<>(List.of("docker", "create", "--name", container));
+        args.addAll(List.of("--network", prefix + "-public", "--cgroupns", "private"));
+        for (String path : List.of("/sys/fs/cgroup:rw,exec,mode=755", "/run:exec", "/run/lock", "/tmp:exec")) {
+            args.addAll(List.of("--tmpfs", path));
+        }
+        args.addAll(List.of("--volume", "/var/lib/docker", "--volume", "/var/lib/containerd"));
+        for (String kind : List.of("seccomp", "apparmor", "systempaths")) {
+            args.addAll(List.of("--security-opt", kind + "=unconfined"));
+        }
+        args.addAll(List.of("--device-cgroup-rule", "a *:* rwm"));
+        LinuxCapabilities.boundingSet().forEach(capability -> args.addAll(List.of("--cap-add", capability)));
+        args.addAll(List.of(image, "/usr/local/sbin/skep-host-init"));
+        return args;
+    }
+
+    @Override
+    public void remove(String name) {
+        running.remove(name);
+        removeContainer(container(name));
+    }
+
+    private void removeContainer(String container) {
+        if (containers.remove(container)) {
+            docker("rm", "--force", "--volumes", container);
+        }
+    }
+
+    /** Returns what each running guest got for its first boot, by the guest's name in the cloud. */
+    public Map<String, String> firstBoots() {
+        Map<String, String> texts = new TreeMap<>();
+        running.forEach((name, data) -> texts.put(name, new String(data, StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    /** Runs a shell command as root on a guest, bypassing skep, and returns its output. */
+    public String exec(String name, String command) {
+        return docker("exec", container(name), "sh", "-c", command);
+    }
+
+    /** Returns a guest's address in the network {@code public} or {@code private}. */
+    String address(String name, String network) {
+        String format = "{{(index .NetworkSettings.Networks \"" + prefix + "-" + network + "\").IPAddress}}";
+        return docker("inspect", "--format", format, container(name)).strip();
+    }
+
+    /** Returns the public keys that a guest's sshd presents at its public address. */
+    List<String> presentedKeys(String name) {
+        return run(List.of("ssh-keyscan", "-T", "30", address(name, "public")))
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" ", 2)[1])
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        containers.forEach(this::removeContainer);
+        docker("network", "rm", prefix + "-public", prefix + "-private");
+    }
+
+    private String container(String name) {
+        return prefix + "-" + name;
+    }
+
+    private static String docker(String... args) {
+        List<String> command = new ArrayList<>(List.of("docker"));
+        command.addAll(List.of(args));
+        return run(command);
+    }
+
+    /** Runs a program on this machine, asserts that it succeeds, and returns its output. */
+    static String run(List<String> command) {
+        try {
+            CommandResult result =
+                    LocalProcess.quiet(command, Duration.ofMinutes(10)).run();
+            assertThat(result.exitCode())
+                    .as("%s printed:%n%s%s", command, result.stdout(), result.stderr())
+                    .isZero();
+            return result.stdout();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while running " + command, e);
+        }
+    }
+}
