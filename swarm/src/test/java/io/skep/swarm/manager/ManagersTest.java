@@ -38,6 +38,18 @@ class ManagersTest {
     }
 
     @Test
+    void lists_each_kind_of_object_once() throws Exception {
+        int before = fleet.engine("a").requests().size();
+        for (int i = 0; i < 3; i++) {
+            Managers.read(context, manager -> {
+                manager.list(ApiPath.to("/services"));
+                return new Observed.Present(Entries.NONE, Entries.NONE);
+            });
+        }
+        assertThat(fleet.engine("a").requests()).hasSize(before + 1);
+    }
+
+    @Test
     void fails_over_to_another_manager_and_keeps_using_it() throws Exception {
         fleet.engine("a").silence();
         assertThat(read()).isInstanceOf(Observed.Present.class);
@@ -69,7 +81,7 @@ class ManagersTest {
 
     private Observed read() throws InterruptedException {
         return Managers.read(context, manager -> {
-            manager.list(ApiPath.to("/services"));
+            manager.find(ApiPath.to("/swarm"));
             servedBy.add(manager.host());
             return new Observed.Present(Entries.NONE, Entries.NONE);
         });
