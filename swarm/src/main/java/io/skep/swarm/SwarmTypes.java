@@ -7,6 +7,11 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.BuildsBeforeDisruptions;
+import io.skep.swarm.build.ImageBlock;
+import io.skep.swarm.build.ImagePlacement;
+import io.skep.swarm.build.ImageType;
+import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.cluster.DefaultLogging;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
@@ -61,7 +66,7 @@ public final class SwarmTypes {
     private SwarmTypes() {}
 
     /**
-     * Returns the resource types {@code swarm node legacy_swarm config_network network secret config volume service}.
+     * Returns the resource types {@code swarm node legacy_swarm config_network network secret config volume image node_images service}.
      *
      * @param engineChecks returns the steps that verify a node's engine after a reboot
      */
@@ -75,11 +80,13 @@ public final class SwarmTypes {
                 new ContentType(ContentKind.SECRET),
                 new ContentType(ContentKind.CONFIG),
                 new VolumeType(),
+                new ImageType(),
+                new NodeImagesType(),
                 new ServiceType());
     }
 
     /**
-     * Returns the block types {@code swarm config_network network secret config volume service stack}. A host's
+     * Returns the block types {@code swarm config_network network secret config volume image service stack}. A host's
      * membership in a swarm or a legacy swarm is declared inside its {@code host} block instead.
      */
     public static List<BlockType> blocks() {
@@ -90,6 +97,7 @@ public final class SwarmTypes {
                 ContentType.block(ContentKind.SECRET),
                 ContentType.block(ContentKind.CONFIG),
                 VolumeType.block(),
+                new ImageBlock(),
                 ServiceType.block(),
                 new StackBlock());
     }
@@ -118,7 +126,8 @@ public final class SwarmTypes {
                 new DistinctPorts(),
                 new NetworkNameWarning(),
                 new DistinctSubnets(),
-                new SubnetCapacity());
+                new SubnetCapacity(),
+                new BuildsBeforeDisruptions());
     }
 
     /**
@@ -154,6 +163,7 @@ public final class SwarmTypes {
         }
         ConfigNetworks.applyDefaults(completed);
         DefaultLogging.applyTo(completed);
+        ImagePlacement.applyTo(completed);
         return completed;
     }
 }

@@ -13,6 +13,7 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
+import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.legacy.LegacySchema;
 import io.skep.swarm.legacy.LegacyType;
 import io.skep.swarm.legacy.LegacyValidator;
@@ -69,7 +70,7 @@ final class HostBlock implements BlockType {
 
     @Override
     public Set<String> kinds() {
-        return Set.of("host", "engine", "node", LegacyType.KIND);
+        return Set.of("host", "engine", "node", LegacyType.KIND, NodeImagesType.KIND);
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
+import io.skep.swarm.build.ImageSchema;
+import io.skep.swarm.build.ImageType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,13 +28,16 @@ import java.util.TreeMap;
 final class SandboxTopologyAdapter {
 
     private final Path directory;
+    private final Path topologyDirectory;
 
     /**
      * Creates an adapter.
      *
      * @param directory the sandbox directory, against which paths are resolved
+     * @param topologyDirectory the directory in which build contexts are found
      */
-    SandboxTopologyAdapter(Path directory) {
+    SandboxTopologyAdapter(Path directory, Path topologyDirectory) {
+        this.topologyDirectory = topologyDirectory;
         this.directory = directory;
     }
 
@@ -62,6 +67,16 @@ final class SandboxTopologyAdapter {
                         resource.location());
             }
             case HookType.KIND -> resource.withSpec(Hooks.disable(resource.spec()));
+            case ImageType.KIND -> {
+                Values.textsOf(resource.spec(), ImageSchema.PRELOAD).forEach(this::createEmptyArchive);
+                Path context = topologyDirectory.resolve(
+                        Values.textOf(resource.spec(), ImageSchema.CONTEXT).orElseThrow());
+                yield resource.withSpec(resource.spec()
+                        .with(
+                                ImageSchema.CONTEXT,
+                                Values.text(context.toAbsolutePath().normalize().toString()))
+                        .with(ImageSchema.SIMULATED, Values.bool(true)));
+            }
             case "engine" -> {
                 Values.textsOf(resource.spec(), "preload").forEach(this::createEmptyArchive);
                 yield resource.withSpec(withoutBundle(resource.spec()));

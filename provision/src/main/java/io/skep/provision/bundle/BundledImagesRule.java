@@ -19,6 +19,8 @@ import java.util.TreeSet;
  * when the service fails to start. Applies only if every engine gets its images from a bundle.
  */
 public final class BundledImagesRule implements OrderRule {
+    /** Starts the name of an image that skep builds and copies to the nodes itself. */
+    private static final String BUILT_IMAGE_PREFIX = "localhost:0/";
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
@@ -50,6 +52,7 @@ public final class BundledImagesRule implements OrderRule {
                 if (!(planContext.change(address) instanceof Change.NoOp)
                         && planContext.spec(address).orElse(Entries.NONE).get(RequiredImages.IMAGE)
                                 instanceof Value.Text(String image)
+                        && !image.startsWith(BUILT_IMAGE_PREFIX)
                         && !bundled.contains(ImageTag.normalize(image))) {
                     warnings.add(warning(planContext, address, ImageTag.normalize(image)));
                 }

@@ -7,6 +7,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 
@@ -48,11 +49,27 @@ public final class FilePaths {
     private Mapping rebaseService(Mapping service) {
         Mapping rebased = mapValue(service, "env_file", this::rebasePaths);
         rebased = mapValue(rebased, "label_file", this::rebasePaths);
+        rebased = mapValue(rebased, "build", this::rebaseBuild);
         rebased = mapValue(rebased, "security_opt", this::rebaseSeccompProfile);
         return mapValue(
                 rebased,
                 "extends",
                 value -> value instanceof Mapping base ? mapValue(base, "file", this::rebasePath) : value);
+    }
+
+    /** Also expands the short forms of {@code build} and its {@code args}, so that files merge key by key. */
+    private YamlNode rebaseBuild(YamlNode value) {
+        YamlNode expanded = YamlNode.text(value).isPresent()
+                ? new Mapping(Map.of("context", new Entry(value.range(), value)), value.range())
+                : value;
+        if (!(expanded instanceof Mapping build)) {
+            return value;
+        }
+        Mapping rebased =
+                build.text("context").filter(context -> context.contains("://")).isPresent()
+                        ? build
+                        : mapValue(build, "context", this::rebasePath);
+        return mapValue(rebased, "args", ComposeMerger::toDictionary);
     }
 
     private static Mapping mapSection(Mapping file, String key, UnaryOperator<Mapping> change) {

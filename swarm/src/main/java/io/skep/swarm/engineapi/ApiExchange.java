@@ -115,6 +115,9 @@ final class ApiExchange {
 
         private <T> T execute(ResponseHandler<T> handler) throws IOException, RemoteException {
             stream.out().write(request.toBytes(keepAlive));
+            if (request.archive().isPresent()) {
+                ChunkedOutput.send(request.archive().get(), stream.out());
+            }
             stream.out().flush();
             InputStream in = new UnsynchronizedInput(stream.in());
             HttpHead head = HttpHead.read(in);

@@ -1,6 +1,7 @@
 package io.skep.swarm.engineapi;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * An HTTP/1.1 request to the Engine API. Each request uses a new connection, which is cheap because it is only a
@@ -8,8 +9,13 @@ import java.nio.charset.StandardCharsets;
  *
  * @param body the request body, or an empty string; never printed, because it may contain a token
  * @param auth the registry credentials; never printed
+ * @param archive a tar archive to stream instead of the body
  */
-record ApiRequest(String method, String target, String body, RegistryAuth auth) {
+record ApiRequest(String method, String target, String body, RegistryAuth auth, Optional<RequestBody> archive) {
+
+    ApiRequest(String method, String target, String body, RegistryAuth auth) {
+        this(method, target, body, auth, Optional.empty());
+    }
 
     /** Creates a request without registry credentials. */
     ApiRequest(String method, String target, String body) {
@@ -30,7 +36,9 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth) 
         if (!body.isEmpty()) {
             head.append("Content-Type: application/json\r\n");
         }
-        if (!body.isEmpty() || method.equals("POST")) {
+        if (archive.isPresent()) {
+            head.append("Content-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n");
+        } else if (!body.isEmpty() || method.equals("POST")) {
             head.append("Content-Length: ").append(bodyBytes.length).append("\r\n");
         }
         byte[] headBytes = head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);

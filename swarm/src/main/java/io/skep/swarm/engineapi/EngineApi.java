@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -16,6 +17,7 @@ public final class EngineApi extends EngineReader {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration PULL_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration LOAD_TIMEOUT = Duration.ofHours(2);
     private static final int MAX_ATTEMPTS = 6;
 
     /** Creates a client. The name {@code host} is used in messages. */
@@ -46,9 +48,20 @@ public final class EngineApi extends EngineReader {
     /** Pulls an image. Fails if the engine reports an error in the progress stream. */
     public void pull(String image, RegistryAuth auth) throws RemoteException, InterruptedException {
         ApiPath path = ApiPath.to("/images/create").with("fromImage", image);
+        followProgress(new ApiRequest("POST", withVersionPrefix(path), "", auth), PULL_TIMEOUT);
+    }
+
+    /** Loads an image archive, which may be compressed. Fails if the engine reports an error in the progress stream. */
+    public void load(RequestBody archive) throws RemoteException, InterruptedException {
+        String target = withVersionPrefix(ApiPath.to("/images/load").with("quiet", "true"));
+        followProgress(new ApiRequest("POST", target, "", RegistryAuth.NONE, Optional.of(archive)), LOAD_TIMEOUT);
+    }
+
+    private void followProgress(ApiRequest request, Duration timeout) throws RemoteException, InterruptedException {
         List<String> errors = new ArrayList<>();
-        follow(new ApiRequest("POST", withVersionPrefix(path), "", auth), PULL_TIMEOUT, line -> {
-            String error = line.path("error").asString("");
+        follow(request, timeout, line -> {
+            String error =
+                    line.path("error").asString(line.at("/errorDetail/message").asString(""));
             if (!error.isEmpty()) {
                 errors.add(error);
             }

@@ -120,6 +120,11 @@ public final class FakeEngine implements Connection {
         return registry;
     }
 
+    /** Returns the images that were loaded into the engine. */
+    public FakeImages images() {
+        return routes.images();
+    }
+
     /** Returns the engine's containers and images. */
     public FakeContainers containers() {
         return routes.containers();
@@ -188,7 +193,9 @@ public final class FakeEngine implements Connection {
         if (line.contains("netns/ingress_sbox")) {
             return Optional.of(new CommandResult(1, "", "nsenter: No such file or directory\n"));
         }
-        if (line.equals("ip -o addr show")) {
+        if (line.equals("uname -m")) {
+            return Optional.of(answers.getOrDefault(line, new CommandResult(0, "x86_64\n", "")));
+        } else if (line.equals("ip -o addr show")) {
             return Optional.of(new CommandResult(0, "2: eth0    inet " + address + "/24 scope global eth0\n", ""));
         } else if (line.equals("ip -4 route show")) {
             return Optional.of(new CommandResult(0, "default via 192.0.2.1 dev eth0\n", ""));

@@ -33,16 +33,22 @@ final class FakeRoutes {
     private final FakeSwarms swarms;
     private final FakeMember member;
     private final FakeContainers containers;
+    private final FakeImages images;
 
     FakeRoutes(FakeEngine engine, FakeSwarms swarms) {
         this.engine = engine;
         this.swarms = swarms;
         this.member = new FakeMember(changed -> swarms.save(engine, changed));
+        this.images = new FakeImages(changed -> swarms.save(engine, changed));
         this.containers = new FakeContainers(changed -> swarms.save(engine, changed));
     }
 
     FakeMember member() {
         return member;
+    }
+
+    FakeImages images() {
+        return images;
     }
 
     FakeContainers containers() {
@@ -63,7 +69,8 @@ final class FakeRoutes {
             return engine.execs().handle(path.substring(1).split("/", -1), body);
         }
         if (path.startsWith("/containers/") || path.startsWith("/images/")) {
-            return containers.handle(method, URLDecoder.decode(path, StandardCharsets.UTF_8), query, body);
+            String decoded = URLDecoder.decode(path, StandardCharsets.UTF_8);
+            return images.handle(method, decoded).orElseGet(() -> containers.handle(method, decoded, query, body));
         }
         return switch (method + " " + path) {
             case "GET /_ping" -> FakeResponse.empty();

@@ -69,8 +69,14 @@ final class FakeStream implements RemoteStream {
             HttpHead head = HttpHead.read(request);
             String[] requestLine = head.startLine().split(" ", 3);
             byte[] body = head.body(request, true).readAllBytes();
-            stream = new ByteArrayInputStream(encode(routes.handle(
-                    requestLine[0], requestLine[1], EngineJson.parse(body), head.header("x-registry-auth"))));
+            stream = new ByteArrayInputStream(encode(
+                    requestLine[1].contains("/images/load")
+                            ? routes.images().load(body)
+                            : routes.handle(
+                                    requestLine[0],
+                                    requestLine[1],
+                                    EngineJson.parse(body),
+                                    head.header("x-registry-auth"))));
             response = stream;
         }
         return stream;

@@ -39,7 +39,7 @@ public final class FakeSwarm {
 
         this.volumes = new FakeVolumes(store);
         this.logs = new FakeLogs(store);
-        this.tasks = new FakeTasks(store, logs);
+        this.tasks = new FakeTasks(store, logs, engines);
         this.networks = new FakeNetworks(store, tasks, init);
         this.raft = new FakeRaft(store, engines);
     }

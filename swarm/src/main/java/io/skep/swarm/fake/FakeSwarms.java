@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FakeSwarms {
 
     private static final String SWARM_PREFIX = "swarm/";
+    private static final String IMAGES_PREFIX = "images/";
     private static final String MEMBER_PREFIX = "member/";
     private static final String CONTAINERS_PREFIX = "containers/";
 
@@ -88,14 +89,23 @@ public final class FakeSwarms {
         storage.put(CONTAINERS_PREFIX + engine.address(), () -> EngineJson.write(containers.toJson()));
     }
 
+    /** Saves an engine's images after a change. */
+    void save(FakeEngine engine, FakeImages images) {
+        storage.put(IMAGES_PREFIX + engine.address(), () -> EngineJson.write(images.toJson()));
+    }
+
     /** Deletes the saved data of an engine whose host was destroyed. */
     public void forget(FakeEngine engine) {
         storage.remove(CONTAINERS_PREFIX + engine.address());
         storage.remove(MEMBER_PREFIX + engine.address());
+        storage.remove(IMAGES_PREFIX + engine.address());
     }
 
     /** Restores an engine's saved swarm membership and containers. */
     void restore(FakeEngine engine, FakeMember member) {
+        Optional.ofNullable(saved.get(IMAGES_PREFIX + engine.address()))
+                .map(EngineJson::parse)
+                .ifPresent(engine.images()::restore);
         Optional.ofNullable(saved.get(CONTAINERS_PREFIX + engine.address()))
                 .map(EngineJson::parse)
                 .ifPresent(engine.containers()::restore);

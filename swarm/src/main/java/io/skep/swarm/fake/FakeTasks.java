@@ -1,6 +1,7 @@
 package io.skep.swarm.fake;
 
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +29,13 @@ final class FakeTasks {
 
     private final FakeStore store;
     private final FakeLogs logs;
+    private final Map<String, FakeEngine> engines;
     private final Map<String, String> crashOutputByImage = new HashMap<>();
     private final Set<String> missingImages = new HashSet<>();
     private String preferredNodeId = "";
 
-    FakeTasks(FakeStore store, FakeLogs logs) {
+    FakeTasks(FakeStore store, FakeLogs logs, Map<String, FakeEngine> engines) {
+        this.engines = engines;
         this.logs = logs;
         this.store = store;
     }
@@ -191,7 +194,7 @@ final class FakeTasks {
                     "running",
                     "no suitable node (scheduling constraints not satisfied on "
                             + store.list("nodes").size() + " nodes)");
-        } else if (missingImages.contains(image)) {
+        } else if (missingImages.contains(image) || isBuiltButNotLoaded(image, node)) {
             setStatus(task, "rejected", "shutdown", "No such image: " + image);
         } else if (crashOutputByImage.containsKey(image)) {
             logs.append(FakeStore.idOf(task), 2, crashOutputByImage.get(image) + "\n");
@@ -201,6 +204,13 @@ final class FakeTasks {
         } else {
             setStatus(task, "running", "running", "");
         }
+    }
+
+    private boolean isBuiltButNotLoaded(String image, String node) {
+        FakeEngine engine = engines.get(node);
+        return new ImageName(image).isBuilt()
+                && engine != null
+                && !engine.images().names().contains(image);
     }
 
     private List<ObjectNode> tasksOf(ObjectNode service) {

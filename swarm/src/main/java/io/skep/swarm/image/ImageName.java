@@ -10,6 +10,11 @@ import java.util.regex.Pattern;
  * @param text the reference as written
  */
 public record ImageName(String text) {
+    /**
+     * The start of the name of every image that skep builds. A node tries to pull a task's image even if it has it. Nothing
+     * can listen on port 0, so that attempt fails at once, without a DNS query and without leaving the node.
+     */
+    public static final String BUILT_PREFIX = "localhost:0/";
 
     /** The server name under which Docker stores the credentials for Docker Hub. */
     private static final String DOCKER_HUB = "https://index.docker.io/v1/";
@@ -53,5 +58,31 @@ public record ImageName(String text) {
     /** Returns the Engine API path that looks up the image in its registry. */
     ApiPath distributionPath() {
         return ApiPath.to("/distribution", (text + "/json").split("/", -1));
+    }
+
+    /** Returns whether skep builds this image, so that no registry has it. */
+    public boolean isBuilt() {
+        return text.startsWith(BUILT_PREFIX);
+    }
+
+    /** Returns the reference without its tag and digest. */
+    public String repository() {
+        return withoutDigest().text.replaceFirst(":[^:/]*$", "");
+    }
+
+    /** Returns the tag, which defaults to {@code latest}. */
+    public String tag() {
+        String suffix = withoutDigest().text.substring(repository().length());
+        return suffix.isEmpty() ? "latest" : suffix.substring(1);
+    }
+
+    /** Returns the Engine API path that describes the image on an engine. */
+    public ApiPath inspectPath() {
+        return ApiPath.to("/images", (text + "/json").split("/", -1));
+    }
+
+    /** Returns the Engine API path that removes the image even if the containers of ended tasks refer to it. */
+    public ApiPath removalPath() {
+        return ApiPath.to("/images", text.split("/", -1)).with("force", "true");
     }
 }

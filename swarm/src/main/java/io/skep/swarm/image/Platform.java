@@ -2,6 +2,7 @@ package io.skep.swarm.image;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -30,6 +31,20 @@ public record Platform(String os, String architecture) {
                 .asString(document.path("architecture").asString(""));
         String lowercase = architecture.toLowerCase(Locale.ROOT);
         return new Platform(os.toLowerCase(Locale.ROOT), ARCHITECTURE_ALIASES.getOrDefault(lowercase, lowercase));
+    }
+
+    /** Parses text such as {@code linux/arm64/v8}. The variant is dropped. */
+    public static Platform parse(String text) {
+        String[] parts = text.toLowerCase(Locale.ROOT).split("/", -1);
+        String architecture = parts.length > 1 ? parts[1] : "";
+        return new Platform(parts[0], ARCHITECTURE_ALIASES.getOrDefault(architecture, architecture));
+    }
+
+    /** Returns whether a node of this platform runs an image without emulation. */
+    public boolean canRun(Platform image) {
+        return equals(image)
+                || (os.equals(image.os)
+                        && Set.of("amd64 386", "arm64 arm").contains(architecture + " " + image.architecture));
     }
 
     /**

@@ -36,6 +36,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             return PinnedSpec.NONE;
         }
         ImageName image = new ImageName(text);
+        if (image.isBuilt()) {
+            return PinnedSpec.NONE;
+        }
         ImagePolicy policy = ImagePolicy.of(desired.spec());
         Optional<ImageName> priorImage =
                 target.stored().flatMap(spec -> Values.textOf(spec, "image")).map(ImageName::new);

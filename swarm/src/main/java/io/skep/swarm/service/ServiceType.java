@@ -17,6 +17,8 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageType;
+import io.skep.swarm.build.PruneImages;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
@@ -34,6 +36,7 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.Services;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -191,10 +194,15 @@ public final class ServiceType implements ResourceType {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
                 List.of(new CreateService(address, after), new ConvergeService(address, after));
-            case Change.Update(Address address, Entries _, Entries after, var differences) ->
-                List.of(
+            case Change.Update(Address address, Entries _, Entries after, var differences) -> {
+                List<Step> steps = new ArrayList<>(List.of(
                         new UpdateService(address, after, RemovedFields.of(differences)),
-                        new ConvergeService(address, after));
+                        new ConvergeService(address, after)));
+                if (ImageType.isUsedBy(after)) {
+                    steps.add(new PruneImages(address, Entries.NONE.with("image", after.get("image"))));
+                }
+                yield steps;
+            }
             case Change.Replace replace ->
                 List.of(
                         new RemoveService(replace.address()),
@@ -208,10 +216,17 @@ public final class ServiceType implements ResourceType {
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
-                "CreateService", CreateService.class,
-                "UpdateService", UpdateService.class,
-                "ConvergeService", ConvergeService.class,
-                "RespreadService", RespreadService.class,
-                "RemoveService", RemoveService.class);
+                "CreateService",
+                CreateService.class,
+                "UpdateService",
+                UpdateService.class,
+                "ConvergeService",
+                ConvergeService.class,
+                "RespreadService",
+                RespreadService.class,
+                "PruneImages",
+                PruneImages.class,
+                "RemoveService",
+                RemoveService.class);
     }
 }

@@ -60,6 +60,18 @@ public final class StackBlock implements BlockType {
                     Values.bool(false),
                     "Whether Compose features that a swarm does not support are errors instead of warnings."),
             Attribute.optional(
+                    "build",
+                    new Type.Bool(),
+                    "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes."),
+            Attribute.optional(
+                    "build_host",
+                    new Type.Reference("host"),
+                    "The host whose engine builds the images. Default: the local engine."),
+            Attribute.optional(
+                    "build_preload",
+                    new Type.ListOf(TEXT, true),
+                    "Image archives to load into the engine before it builds, such as base images."),
+            Attribute.optional(
                     "wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."));
 
     @Override
@@ -133,7 +145,7 @@ public final class StackBlock implements BlockType {
                 variables,
                 reader,
                 unsupportedKeys);
-        return new StackConverter(stack, block).convert(waitTimeout(body));
+        return new StackConverter(stack, block, FilePaths.directoryOf(paths.getFirst())).convert(waitTimeout(body));
     }
 
     private static Optional<String> waitTimeout(Entries body) {

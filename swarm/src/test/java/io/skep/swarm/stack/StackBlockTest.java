@@ -161,7 +161,7 @@ class StackBlockTest {
         assertThat(lenient.diagnostics().hasErrors()).isFalse();
         assertThat(lenient.messages())
                 .containsExactly(
-                        "compose.yaml:4:5: Ignored in a swarm; \"services.web.build\": A swarm does not build images. Build and push the image first, then set \"image\".",
+                        "compose.yaml:4:5: Ignored in a swarm; \"services.web.build\": A swarm does not build images. Set build = true in the stack block to let skep build it, or push the image and set \"image\".",
                         "compose.yaml:5:5: Ignored in a swarm; \"services.web.container_name\": The swarm names the containers of a service's tasks.",
                         "compose.yaml:7:5: Ignored in a swarm; \"services.web.restart\": A swarm restarts tasks according to deploy.restart_policy.");
         strict.resources();

@@ -12,6 +12,7 @@ enum ResourceGroup {
     HOOKS("Hooks"),
     HOSTS("Hosts"),
     ENGINES("Engines"),
+    IMAGES("Images"),
     SWARM("Swarm"),
     NETWORKS("Networks"),
     SECRETS_AND_CONFIGS("Secrets and configs"),
@@ -51,6 +52,7 @@ enum ResourceGroup {
             case "swarm", "node", "legacy_swarm" -> SWARM;
             case "network", "config_network" -> NETWORKS;
             case "archive" -> ARCHIVES;
+            case "image", "node_images" -> IMAGES;
             case "secret", "config", "volume" -> SECRETS_AND_CONFIGS;
             case "service", "stack" -> SERVICES;
             default -> OTHERS;

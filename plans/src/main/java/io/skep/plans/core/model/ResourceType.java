@@ -1,6 +1,7 @@
 package io.skep.plans.core.model;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -139,6 +140,19 @@ public interface ResourceType {
      */
     default boolean survivesReplacementOf(Set<Address> dependencies) {
         return false;
+    }
+
+    /** Returns whether replacing the resource replaces its dependents too. Has no side effects. */
+    default boolean replacesDependents() {
+        return true;
+    }
+
+    /**
+     * Returns the outputs that follow from a create, update or replacement alone, so that the plan can show them to
+     * dependents. An output that is {@code Value.NOTHING} is known only after apply. Has no side effects.
+     */
+    default Entries plannedOutputs(Change change, Observed observed, SecretDigest digests) {
+        return Entries.NONE;
     }
 
     /**

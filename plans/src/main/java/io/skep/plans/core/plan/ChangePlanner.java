@@ -3,6 +3,7 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
@@ -54,6 +55,7 @@ final class ChangePlanner {
     private final Set<Address> unrefreshed = new HashSet<>();
     private final SortedSet<Address> forcedReplacements;
     private final DeferredValues deferredValues;
+    private final Map<Address, Entries> plannedOutputs = new HashMap<>();
 
     ChangePlanner(PlanInputs inputs) {
         this.inputs = inputs;
@@ -64,6 +66,7 @@ final class ChangePlanner {
 
     /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
     void plan(List<Address> order) {
+        SecretDigest digests = new SecretDigest(inputs.state().lineage());
         for (Address address : order) {
             inputs.desired(address).ifPresent(resource -> {
                 Entries spec = applyIgnoreChanges(address, deferredValues.resolveKnown(resource.spec()));
@@ -72,6 +75,10 @@ final class ChangePlanner {
                         ? planImport(address, spec, resource)
                         : planDesired(address, spec, resource);
                 changes.put(address, change);
+                if (!(change instanceof Change.NoOp)) {
+                    Observed observed = inputs.observed().getOrDefault(address, new Observed.Absent());
+                    plannedOutputs.put(address, inputs.types().of(address).plannedOutputs(change, observed, digests));
+                }
                 checkLifecycle(address, change);
             });
         }
@@ -121,7 +128,7 @@ final class ChangePlanner {
             case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
             case Observed.Absent _ -> {
                 if (dependencyRecreated) {
-                    recreated.add(address);
+                    markRecreated(address);
                 }
                 yield new Change.Create(address, spec, false);
             }
@@ -183,7 +190,7 @@ final class ChangePlanner {
                             && cause.get() != Change.Cause.NEEDS
                             && type.coexistenceConflict(address, values, spec).isEmpty());
             if (!createBeforeDestroy) {
-                recreated.add(address);
+                markRecreated(address);
             }
             return new Change.Replace(address, values, spec, differences, createBeforeDestroy, cause.get());
         }
@@ -276,7 +283,7 @@ final class ChangePlanner {
             return new Change.NoOp(address);
         }
         if (dependencyRecreated) {
-            recreated.add(address);
+            markRecreated(address);
         }
         boolean inState = inputs.stored(address).isPresent();
         return new Change.Create(address, spec, inState && !dependencyRecreated);
@@ -339,12 +346,19 @@ final class ChangePlanner {
                 : new Change.Delete(address, stored.spec(), "it no longer exists, but " + leftovers + " remains");
     }
 
-    /** Returns a resource's outputs if this plan leaves them valid, and none otherwise. */
+    private void markRecreated(Address address) {
+        if (inputs.types().of(address).replacesDependents()) {
+            recreated.add(address);
+        }
+    }
+
+    /** Returns the outputs of a resource that this plan leaves valid or already determines. */
     private Entries stableOutputs(Address address) {
-        return Optional.ofNullable(changes.get(address))
-                .filter(change -> change instanceof Change.NoOp || change instanceof Change.Update)
-                .map(_ -> inputs.outputs(address))
-                .orElse(Entries.NONE);
+        Change change = changes.get(address);
+        Entries kept = change instanceof Change.NoOp || change instanceof Change.Update
+                ? inputs.outputs(address)
+                : Entries.NONE;
+        return kept.overlaidWith(plannedOutputs.getOrDefault(address, Entries.NONE));
     }
 
     /** Resolves every part of a value that is known at plan time. */

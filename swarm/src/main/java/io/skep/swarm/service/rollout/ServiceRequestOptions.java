@@ -27,6 +27,9 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
     public static ServiceRequestOptions of(
             EngineReader manager, ApplyContext context, Entries spec, String currentImage) throws InterruptedException {
         ImageName image = new ImageName(Values.textOf(spec, "image").orElse(""));
+        if (image.isBuilt()) {
+            return new ServiceRequestOptions(spec, RegistryAuth.NONE);
+        }
         RegistryAuth auth = auth(context, spec, image);
         if (!ImagePolicy.of(spec).shouldResolveOnApply(image, currentImage)) {
             return new ServiceRequestOptions(spec, auth);

@@ -110,7 +110,9 @@ public final class ServiceKeys {
         for (String key : CONTAINER_ONLY_KEYS) {
             reasons.put(key, CONTAINER_ONLY_REASON);
         }
-        reasons.put("build", "A swarm does not build images. Build and push the image first, then set \"image\".");
+        reasons.put(
+                "build",
+                "A swarm does not build images. Set build = true in the stack block to let skep build it, or push the image and set \"image\".");
         reasons.put("container_name", "The swarm names the containers of a service's tasks.");
         reasons.put(
                 "depends_on",

@@ -7,6 +7,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageBlock;
+import io.skep.swarm.build.ImageType;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
@@ -20,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Converts a stack's model to resources: the networks that its services use, its secrets and configs, and its services.
@@ -29,8 +34,11 @@ public final class StackConverter {
 
     private final StackModel stack;
     private final EvaluatedBlock stackBlock;
+    private final String directory;
 
-    public StackConverter(StackModel stack, EvaluatedBlock stackBlock) {
+    /** Creates a converter. {@code directory} is that of the first Compose file. */
+    public StackConverter(StackModel stack, EvaluatedBlock stackBlock, String directory) {
+        this.directory = directory;
         this.stack = stack;
         this.stackBlock = stackBlock;
     }
@@ -48,7 +56,7 @@ public final class StackConverter {
         convertContents("configs", ContentKind.CONFIG, resources);
         stack.model().mapping("services").entries().forEach((name, entry) -> {
             if (entry.value() instanceof Mapping service) {
-                resources.add(convertService(name, service, entry.keyRange(), wait));
+                resources.addAll(convertService(name, service, entry.keyRange(), wait));
             }
         });
         return resources;
@@ -95,11 +103,12 @@ public final class StackConverter {
         });
     }
 
-    private Resource convertService(String name, Mapping service, SourceRange location, Optional<String> wait) {
+    private List<Resource> convertService(String name, Mapping service, SourceRange location, Optional<String> wait) {
         BlockType block = ServiceType.block();
         BlockDraft draft = new BlockDraft(block.schema(), "services." + name, location, stack.unsupportedKeys());
         ComposeService composeService = new ComposeService(name, service, draft, stack);
-        ServiceKeys.reportUnsupported(name, service, stack.unsupportedKeys());
+        ServiceKeys.reportUnsupported(
+                name, isBuilt(service) ? service.without("build") : service, stack.unsupportedKeys());
         ContainerConverter.convert(composeService);
         EnvironmentConverter.convert(composeService);
         LabelsConverter.convert(composeService);
@@ -115,7 +124,49 @@ public final class StackConverter {
         NetworkAttachmentsConverter.convert(composeService);
         ServiceKeys.warnIfIgnoredByDocker(composeService);
         wait.ifPresent(text -> draft.put("wait", Values.text(text), "wait", stackBlock.range()));
-        return toResource(block, stack.names().address("service", name), draft.build(), location);
+        Optional<Address> image = builtImage(name, service);
+        image.ifPresent(address -> draft.put("image", ImageType.nameOf(address), "image", location));
+        Resource resource = toResource(block, stack.names().address("service", name), draft.build(), location);
+        TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
+        image.ifPresent(dependencies::add);
+        List<Resource> resources = new ArrayList<>();
+        resources.add(new Resource(resource.address(), resource.spec(), dependencies, resource.location()));
+        if (isBuilt(service)) {
+            resources.add(convertImage(composeService));
+        }
+        return resources;
+    }
+
+    private boolean isBuilt(Mapping service) {
+        return Values.boolOf(stackBlock.body(), "build").orElse(false)
+                && service.get("build").isPresent();
+    }
+
+    /** Returns the image that skep builds for a service, or for another service with the same {@code image}. */
+    private Optional<Address> builtImage(String name, Mapping service) {
+        Mapping services = stack.model().mapping("services");
+        Stream<String> sameImage = services.entries().keySet().stream()
+                .filter(other -> service.text("image").isPresent()
+                        && service.text("image").equals(services.mapping(other).text("image")));
+        return Stream.concat(Stream.of(name), sameImage)
+                .filter(other -> isBuilt(services.mapping(other)))
+                .findFirst()
+                .map(other -> stack.names().address(ImageType.KIND, other));
+    }
+
+    private Resource convertImage(ComposeService service) {
+        // Nodes wait for their images, so an image must not wait for what the stack needs in the swarm.
+        SortedSet<Address> dependencies = new TreeSet<>(stackBlock.dependencies());
+        dependencies.removeIf(dependency -> !dependency.kind().equals("archive"));
+        EvaluatedBlock evaluated = new EvaluatedBlock(
+                stack.names().address(ImageType.KIND, service.name()),
+                BuildConverter.convert(service, stackBlock.body(), directory.isEmpty() ? "." : directory),
+                new TreeMap<>(),
+                dependencies,
+                service.location("build"),
+                stackBlock.diagnostics(),
+                stackBlock.files());
+        return new ImageBlock().resources(evaluated).getFirst();
     }
 
     /** Creates the resource for a block as if the block were written in the topology. */

@@ -1,0 +1,175 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds images with real engines, and copies them to one node with each image store. */
+@Tag("slow")
+@Tag("services")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ImageBuildTest {
+    private static final String TOPOLOGY = """
+            skep { name = "built" }
+
+            variable "token" {
+              default   = "canary 'token'"
+              sensitive = true
+            }
+
+            archive "base" {
+              file  = "images/base.tar"
+              build = ["sh", "../images/make-image.sh", "images/base.tar", "skep-built-base:1", "busybox-static"]
+            }
+
+            image "app" {
+              context = "./app"
+              target  = "app"
+              args    = { TOKEN = var.token }
+              preload = [archive.base.file]
+            }
+
+            host "classic" {
+              driver "lab" { with_engine = true }
+              engine {}
+              swarm { role = "manager" }
+            }
+
+            host "containerd" {
+              driver "lab" {
+                system      = "debian:trixie"
+                with_engine = true
+              }
+              engine { options = { features = { containerd-snapshotter = true } } }
+              swarm { role = "worker" }
+            }
+
+            service "web" {
+              image             = image.app.name
+              mode              = "global"
+              stop_grace_period = "1s"
+              update { monitor = "1s" }
+            }
+            """;
+    private static final String DOCKERFILE = """
+            FROM skep-built-base:1 AS app
+            ARG TOKEN
+            RUN echo "$TOKEN" | tee /token
+            COPY page /page
+            CMD ["sleep", "100000"]
+            FROM app
+            RUN false
+            """;
+    private static final List<String> HOSTS = List.of("classic", "containerd");
+
+    @TempDir
+    private static Path root;
+
+    private Example example;
+
+    @BeforeAll
+    void writeTopologyAndSource() throws IOException, InterruptedException {
+        example = Example.fromText(TOPOLOGY, "built", root);
+        Files.createDirectory(example.directory().resolve("app"));
+        write("Dockerfile", DOCKERFILE);
+    }
+
+    @AfterAll
+    void removeHostsAndBase() throws InterruptedException {
+        example.lab().removeAll();
+        example.lab().docker("image", "rm", "--force", "skep-built-base:1");
+    }
+
+    @Test
+    @Order(1)
+    void builds_locally_and_then_sends_only_the_changed_layer_to_both_stores() throws Exception {
+        assertThat(deploy("one")).contains("sending 3 of 3 layers").doesNotContain("canary");
+        assertThat(example.lab().exec("containerd", "docker", "info"))
+                .anyMatch(line -> line.contains("io.containerd.snapshotter"));
+
+        assertThat(deploy("two")).contains("sending 1 of 3 layers").doesNotContain("sending 3 of 3");
+    }
+
+    @Test
+    @Order(2)
+    void a_failed_build_shows_its_output_and_changes_no_service() throws Exception {
+        List<String> versions = example.lab().objectVersions("classic");
+        write("Dockerfile", DOCKERFILE.replace("COPY", "RUN echo broken-$((6 * 7)) $TOKEN; exit 3\nCOPY"));
+
+        var result = example.skep().run("apply", "-auto-approve");
+
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.toString())
+                .contains("broken-42", "`docker build` on the local engine exited")
+                .doesNotContain("canary");
+        assertThat(example.lab().objectVersions("classic")).isEqualTo(versions);
+        write("Dockerfile", DOCKERFILE);
+    }
+
+    @Test
+    @Order(3)
+    void builds_on_a_host_of_either_store_and_keeps_two_images_for_a_rollback() throws Exception {
+        example.edit("target  = \"app\"", "target  = \"app\"\n  build_host = host.containerd");
+        deploy("three");
+        example.edit("host.containerd", "host.classic");
+        deploy("four");
+        assertThat(deploy("five")).contains("sending 1 of 3 layers").doesNotContain("sending 3 of 3");
+        for (String host : HOSTS) {
+            assertThat(builtImages(example.lab().exec(host, "docker", "image", "ls")))
+                    .as(host)
+                    .hasSize(2);
+        }
+
+        example.lab().exec("classic", "docker", "service", "rollback", "--quiet", "web");
+        assertPage("four");
+    }
+
+    @Test
+    @Order(4)
+    void destroy_removes_the_image_from_the_nodes_and_the_local_engine() throws Exception {
+        example.skep().succeed("destroy", "-auto-approve", "-target=image.app");
+
+        assertThat(builtImages(example.lab().docker("image", "ls"))).isEmpty();
+        assertThat(builtImages(example.lab().exec("classic", "docker", "image", "ls")))
+                .isEmpty();
+    }
+
+    private String deploy(String page) throws Exception {
+        write("page", page);
+        String output = example.skep().succeed("apply", "-auto-approve");
+        assertPage(page);
+        example.skep().succeed("plan", "-detailed-exitcode");
+        return output;
+    }
+
+    private void assertPage(String page) throws InterruptedException {
+        for (String host : HOSTS) {
+            assertThat(example.lab().exec(host, "sh", "-c", "docker exec $(docker ps -q) cat /token /page"))
+                    .as(host)
+                    .containsExactly("canary 'token'", page);
+        }
+    }
+
+    private static List<String> builtImages(List<String> listing) {
+        return listing.stream()
+                .filter(line -> line.startsWith("localhost:0/built"))
+                .toList();
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(example.directory().resolve("app").resolve(name), text);
+    }
+}

@@ -1,0 +1,163 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.context.BuildContext;
+import io.skep.swarm.build.context.PreloadArchive;
+import io.skep.swarm.build.transfer.DockerBuild;
+import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Builds an image, unless an engine already has the build of these inputs.
+ *
+ * @param prior the outputs of the previous build
+ * @param revision how often the user has forced a rebuild
+ */
+record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step {
+    static final Platform SIMULATED_PLATFORM = Platform.parse("linux/amd64");
+
+    @Override
+    public Address target() {
+        return new ImageSpec(spec).buildHost().orElse(address);
+    }
+
+    @Override
+    public String title() {
+        return "Build image " + address.dashedName()
+                + new ImageSpec(spec)
+                        .buildHost()
+                        .map(host -> " on " + host.label())
+                        .orElse("");
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        try {
+            return build(context);
+        } catch (IOException e) {
+            throw new UserError("cannot build " + address + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Entries build(ApplyContext context) throws IOException, RemoteException, InterruptedException {
+        Entries revealed = context.resolve(spec);
+        Value args = context.resolveDeferred(spec).get(ImageSchema.ARGS);
+        ImageSpec image = new ImageSpec(
+                OpaqueValues.containsSecret(args)
+                        ? revealed.with(
+                                ImageSchema.ARGS,
+                                new Value.Secret(revealed.get(ImageSchema.ARGS), new Value.Source("", Entries.NONE)))
+                        : revealed);
+        BuildContext files = image.files(context.directory());
+        if (!image.text(ImageSchema.CONTEXT_DIGEST).equals(Optional.of(ImageSpec.shortDigest(files)))) {
+            throw new UserError(
+                    "the files in " + files.root() + " changed after the plan was created. Run `skep apply` again."
+                            + " If skep itself writes there, such as a saved plan, list that file in .dockerignore");
+        }
+        List<PreloadArchive> archives = image.archives(context.directory());
+        String preloadDigest = ImageSpec.digestOf(archives);
+        ImageName name = image.name(
+                        preloadDigest,
+                        revision,
+                        new SecretDigest(context.ownership().lineage()))
+                .orElseThrow();
+        ImageOutputs before = new ImageOutputs(prior);
+        Optional<ImageName> previous =
+                before.name().filter(last -> !last.equals(name)).or(before::previous);
+        Platform requested =
+                image.text(ImageSchema.PLATFORM).map(Platform::parse).orElse(SIMULATED_PLATFORM);
+        Entries outputs = Entries.NONE
+                .with(ImageOutputs.NAME, Values.text(name.text()))
+                .with(
+                        ImageOutputs.PREVIOUS,
+                        previous.<Value>map(last -> Values.text(last.text())).orElse(Value.NOTHING))
+                .with(ImageOutputs.BUILDER, Values.text(image.builder().id()))
+                .with(ImageOutputs.PRELOAD_DIGEST, Values.text(preloadDigest))
+                .with(ImageOutputs.REVISION, Values.number(revision))
+                .with(ImageSchema.CONTEXT_DIGEST, revealed.get(ImageSchema.CONTEXT_DIGEST))
+                .with(ImageSchema.PLATFORM, Values.text(requested.toString()));
+        ImageOutputs built = new ImageOutputs(outputs);
+
+        ImageSearch search = ImageSearch.run(context, name, built);
+        if (search.source().isEmpty()) {
+            EngineApi engine = image.builder().api(context);
+            loadBases(context, image, archives, engine);
+            command(image, args, name, files).run(context, image.builder());
+            new ImagePruner(context, engine).prune(name.repository(), ImagePruner.retained(context, built));
+            search = ImageSearch.run(context, name, built);
+        }
+        if (before.name().isPresent()
+                && before.builder().equals(EngineLocation.LOCAL)
+                && !image.builder().equals(before.builder())) {
+            RemoveImage.removeLocalCopies(context, name.repository());
+        }
+        return outputs.with(
+                ImageSchema.PLATFORM,
+                Values.text(search.require(name).platform().toString()));
+    }
+
+    /** Loads the archives, and the topology's other images that the arguments name, as in {@code FROM $BASE}. */
+    private static void loadBases(
+            ApplyContext context, ImageSpec image, List<PreloadArchive> archives, EngineApi engine)
+            throws RemoteException, InterruptedException {
+        for (PreloadArchive archive : archives) {
+            if (!archive.isLoaded(engine)) {
+                context.progress("loading " + archive.file().getFileName());
+                engine.load(out -> Files.copy(archive.file(), out));
+            }
+        }
+        Collection<String> args =
+                Values.textMapOf(image.values(), ImageSchema.ARGS).values();
+        for (Entries outputs : context.outputs(ImageType.KIND).values()) {
+            ImageOutputs other = new ImageOutputs(outputs);
+            Optional<ImageName> base = other.name().filter(name -> args.contains(name.text()));
+            if (base.isPresent()
+                    && new EngineImages(engine).platformOf(base.get()).isEmpty()) {
+                ImageSearch.run(context, base.get(), other).require(base.get()).copyTo(context, engine);
+            }
+        }
+    }
+
+    private DockerBuild command(ImageSpec image, Value args, ImageName name, BuildContext files) {
+        List<String> flags = new ArrayList<>();
+        image.text(ImageSchema.TARGET).ifPresent(target -> flags.add("--target=" + target));
+        image.text(ImageSchema.PLATFORM).ifPresent(platform -> flags.add("--platform=" + platform));
+        if (revision > new ImageOutputs(prior).revision()) {
+            flags.add("--no-cache");
+        }
+        Map<String, String> secretArgs = new TreeMap<>();
+        Values.textMapOf(image.values(), ImageSchema.ARGS).forEach((key, value) -> {
+            if (ImageSpec.isSensitive(args, key)) {
+                secretArgs.put(key, value);
+            } else {
+                flags.add("--build-arg=" + key + "=" + value);
+            }
+        });
+        return new DockerBuild(name, files, flags, secretArgs);
+    }
+}

@@ -1,0 +1,84 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The {@code image "name" { context = "./app" }} block. */
+public final class ImageBlock implements BlockType {
+    @Override
+    public String name() {
+        return ImageType.KIND;
+    }
+
+    @Override
+    public boolean hasLabel() {
+        return true;
+    }
+
+    @Override
+    public Schema schema() {
+        return ImageSchema.BLOCK;
+    }
+
+    @Override
+    public List<String> outputs() {
+        return List.of(ImageOutputs.NAME);
+    }
+
+    @Override
+    public List<Resource> resources(EvaluatedBlock block) {
+        Entries body = block.body();
+        for (String key :
+                List.of(ImageSchema.CONTEXT, ImageSchema.DOCKERFILE, ImageSchema.PRELOAD, ImageSchema.PLATFORM)) {
+            if (OpaqueValues.containsUnknown(body.get(key))) {
+                error(block, key, "Value not known until apply", "skep needs \"" + key + "\" when it plans.");
+            }
+        }
+        if (Values.textOf(body, ImageSchema.CONTEXT)
+                .filter(ImageBlock::isRemote)
+                .isPresent()) {
+            error(
+                    block,
+                    ImageSchema.CONTEXT,
+                    "Remote build context",
+                    "the context must be a local directory. Clone or download it first.");
+        }
+        Value args = body.get(ImageSchema.ARGS);
+        for (String name : Values.entriesOf(body, ImageSchema.ARGS).entries().keySet()) {
+            if (ImageSpec.isSensitive(args, name) && !name.matches("[A-Za-z_]\\w*")) {
+                error(
+                        block,
+                        ImageSchema.ARGS,
+                        "Invalid build argument",
+                        "a sensitive argument is passed in the environment, so its name may have only letters, digits and underscores.");
+            }
+        }
+        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
+        new ImageSpec(body).buildHost().ifPresent(host -> dependencies.add(host.as("engine")));
+        return List.of(
+                new Resource(block.address(), body, dependencies, block.range().toString()));
+    }
+
+    /** Returns whether Docker would treat a context as a URL or a Git repository. */
+    public static boolean isRemote(String context) {
+        return context.contains("://") || context.startsWith("git@");
+    }
+
+    private static void error(EvaluatedBlock block, String key, String summary, String detail) {
+        block.diagnostics()
+                .error(
+                        summary,
+                        block.address() + ": " + detail,
+                        block.sourceRanges().getOrDefault(key, block.range()));
+    }
+}

@@ -1,0 +1,165 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.image.Platform;
+import io.skep.swarm.service.placement.Constraint;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Decides from the topology alone which nodes may run each built image. A node goes without an image only if the
+ * topology proves that the constraints of every service that uses the image exclude the node.
+ */
+public final class ImagePlacement {
+    private final SortedMap<Address, Resource> resources;
+    private final List<Address> nodes;
+
+    private ImagePlacement(SortedMap<Address, Resource> resources) {
+        this.resources = resources;
+        this.nodes = ofKind("node").stream().map(Resource::address).toList();
+    }
+
+    /** Adds the {@code node_images} resources in place, and makes nodes and services depend on them. */
+    public static void applyTo(SortedMap<Address, Resource> resources) {
+        if (!resources
+                .subMap(Address.lowerBound(ImageType.KIND), Address.upperBound(ImageType.KIND))
+                .isEmpty()) {
+            new ImagePlacement(resources).placeAll();
+        }
+    }
+
+    private void placeAll() {
+        List<Resource> hosts = ofKind("host");
+        boolean simulated = !hosts.isEmpty()
+                && hosts.stream()
+                        .allMatch(host -> Values.textOf(host.spec(), "driver").equals(Optional.of("simulated")));
+        List<Resource> services = ofKind("service");
+        for (Resource image : ofKind(ImageType.KIND)) {
+            if (simulated) {
+                resources.put(
+                        image.address(), image.withSpec(image.spec().with(ImageSchema.SIMULATED, Values.bool(true))));
+            }
+            List<Resource> users = services.stream()
+                    .filter(service -> ImageType.referencedBy(service.spec()).contains(image.address()))
+                    .toList();
+            for (Address node : nodes) {
+                List<Resource> allowed = users.stream()
+                        .filter(service -> mayRun(node, service.spec()))
+                        .toList();
+                if (users.isEmpty() || !allowed.isEmpty()) {
+                    place(image, node, allowed);
+                }
+            }
+        }
+    }
+
+    private void place(Resource image, Address node, List<Resource> services) {
+        Address address = node.as(NodeImagesType.KIND);
+        Resource holder = resources.getOrDefault(
+                address,
+                new Resource(
+                        address,
+                        Entries.NONE,
+                        new TreeSet<>(Set.of(node.as("host"), node.as("engine"))),
+                        image.location()));
+        String key = image.address().toString();
+        Entries spec = withEntry(holder.spec(), NodeImagesType.IMAGES, key, ImageType.nameOf(image.address()));
+        List<List<String>> limits =
+                services.stream().map(service -> architectures(service.spec())).toList();
+        if (!limits.isEmpty() && limits.stream().noneMatch(List::isEmpty)) {
+            List<String> allowed =
+                    limits.stream().flatMap(List::stream).distinct().sorted().toList();
+            spec = withEntry(spec, NodeImagesType.ARCHITECTURES, key, Values.texts(allowed));
+        }
+        resources.put(address, holder.withSpec(spec));
+        addDependency(address, image.address());
+        addDependency(node, address);
+        services.forEach(service -> addDependency(service.address(), address));
+    }
+
+    private static Entries withEntry(Entries spec, String attribute, String key, Value value) {
+        return spec.with(attribute, Values.entriesOf(spec, attribute).with(key, value));
+    }
+
+    private void addDependency(Address dependent, Address dependency) {
+        resources.computeIfPresent(dependent, (_, resource) -> {
+            SortedSet<Address> dependencies = new TreeSet<>(resource.dependencies());
+            dependencies.add(dependency);
+            return new Resource(dependent, resource.spec(), dependencies, resource.location());
+        });
+    }
+
+    /** Returns the architectures to which a service is limited, or none if it may run on any. */
+    private static List<String> architectures(Entries service) {
+        return Stream.concat(
+                        Values.textsOf(service, "platforms").stream(),
+                        constraints(service)
+                                .filter(constraint -> constraint.mustEqual()
+                                        && constraint.key().equalsIgnoreCase("node.platform.arch"))
+                                .map(constraint -> "linux/" + constraint.expected()))
+                .map(platform -> Platform.parse(platform).architecture())
+                .toList();
+    }
+
+    private static Stream<Constraint> constraints(Entries service) {
+        return Values.textsOf(service, "constraints").stream().flatMap(text -> Constraint.parse(text).stream());
+    }
+
+    private boolean mayRun(Address node, Entries service) {
+        return constraints(service).noneMatch(constraint -> excludes(constraint, node));
+    }
+
+    private boolean excludes(Constraint constraint, Address node) {
+        Value value = declaredValue(node, constraint.key());
+        if (matches(value, constraint)) {
+            return !constraint.mustEqual();
+        }
+        // If no node is declared to match, the label or the host name comes from outside the topology.
+        return constraint.mustEqual()
+                && !OpaqueValues.containsUnknown(value)
+                && nodes.stream().anyMatch(other -> matches(declaredValue(other, constraint.key()), constraint));
+    }
+
+    private static boolean matches(Value value, Constraint constraint) {
+        return Values.revealed(value) instanceof Value.Text(String text)
+                && text.equalsIgnoreCase(constraint.expected());
+    }
+
+    private Value declaredValue(Address node, String key) {
+        for (String kind : List.of("node", "engine")) {
+            if (key.startsWith(kind + ".labels.")) {
+                Value labels = Values.revealed(spec(node.as(kind)).get("labels"));
+                return labels instanceof Entries entries
+                        ? entries.get(key.substring((kind + ".labels.").length()))
+                        : labels;
+            }
+        }
+        return switch (key.toLowerCase(Locale.ROOT)) {
+            case "node.role" -> spec(node).get("role");
+            case "node.hostname" -> spec(node.as("host")).get("name");
+            default -> Value.NOTHING;
+        };
+    }
+
+    private Entries spec(Address address) {
+        Resource resource = resources.get(address);
+        return resource == null ? Entries.NONE : resource.spec();
+    }
+
+    private List<Resource> ofKind(String kind) {
+        return List.copyOf(resources
+                .subMap(Address.lowerBound(kind), Address.upperBound(kind))
+                .values());
+    }
+}

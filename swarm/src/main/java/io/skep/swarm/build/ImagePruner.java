@@ -1,0 +1,88 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.manager.Managers;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Removes the builds that are no longer needed from one engine. An image that a container runs always stays. */
+record ImagePruner(ApplyContext context, EngineApi engine) {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+    /**
+     * The builds of an image that must stay.
+     *
+     * @param isComplete false if the managers could not say which builds the services use
+     */
+    record Retained(Set<ImageName> names, boolean isComplete) {}
+
+    /** Returns the current and the previous build, and every build that a service runs or would roll back to. */
+    static Retained retained(ApplyContext context, ImageOutputs image) throws InterruptedException {
+        ImageName current = image.name().orElseThrow();
+        Set<ImageName> names = new LinkedHashSet<>(List.of(current));
+        image.previous().ifPresent(names::add);
+        Managers.SearchResult search = Managers.find(context);
+        if (!(search instanceof Managers.SearchResult.Reached reached)) {
+            return new Retained(names, search instanceof Managers.SearchResult.NoSwarm);
+        }
+        try {
+            for (ObjectNode service : reached.engine().list(ApiPath.to("/services"))) {
+                Stream.of("Spec", "PreviousSpec")
+                        .map(key -> service.path(key)
+                                .at("/TaskTemplate/ContainerSpec/Image")
+                                .asString(""))
+                        .map(ImageName::new)
+                        .filter(name -> name.repository().equals(current.repository()))
+                        .forEach(names::add);
+            }
+            return new Retained(names, true);
+        } catch (RemoteException e) {
+            context.progress("warning: old images are kept, because the services cannot be listed: " + ErrorText.of(e));
+            return new Retained(names, false);
+        }
+    }
+
+    /** Removes the other builds of a repository. */
+    void prune(String repository, Retained retained) throws RemoteException, InterruptedException {
+        if (!retained.isComplete()) {
+            return;
+        }
+        EngineImages images = new EngineImages(engine);
+        for (ImageName name : images.built()) {
+            if (name.repository().equals(repository) && !retained.names().contains(name) && !images.isRunning(name)) {
+                engine.delete(name.removalPath());
+            }
+        }
+    }
+
+    /** Removes every build whose name starts with the prefix, once the tasks that are shutting down have stopped. */
+    void removeAll(String prefix) throws RemoteException, InterruptedException {
+        EngineImages images = new EngineImages(engine);
+        for (ImageName name : images.built()) {
+            if (name.text().startsWith(prefix)) {
+                Backoff backoff = context.backoff(STOP_TIMEOUT, Duration.ofMillis(700));
+                boolean running = images.isRunning(name);
+                while (running && backoff.awaitNext()) {
+                    running = images.isRunning(name);
+                }
+                if (running) {
+                    context.progress(
+                            "warning: " + name.text() + " stays on " + engine.host() + ", where a container runs it");
+                } else {
+                    engine.delete(name.removalPath());
+                }
+            }
+        }
+    }
+}

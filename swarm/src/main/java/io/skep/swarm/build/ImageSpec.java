@@ -1,0 +1,120 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.context.BuildContext;
+import io.skep.swarm.build.context.PreloadArchive;
+import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.image.ImageName;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Reads the spec of an image, and derives the image's name from everything that goes into its build. */
+record ImageSpec(Entries values) {
+    private static final int TAG_LENGTH = 12;
+
+    /** Returns the start of the name of every image of a topology. */
+    static String namespace(Ownership ownership) {
+        return ImageName.BUILT_PREFIX + pathComponent(ownership.topology()) + "/";
+    }
+
+    static String repository(Ownership ownership, Address address) {
+        return namespace(ownership) + pathComponent(address.dashedName());
+    }
+
+    private static String pathComponent(String text) {
+        String component = text.toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]{2,}|[^a-z0-9_]", "-")
+                .replaceAll("^[_-]|[_-]$", "");
+        return component.isEmpty() ? "image" : component;
+    }
+
+    static boolean isSensitive(Value args, String name) {
+        return OpaqueValues.containsSecret(args instanceof Entries entries ? entries.get(name) : args);
+    }
+
+    Optional<String> text(String key) {
+        return Values.textOf(values, key);
+    }
+
+    Optional<Address> buildHost() {
+        return text(ImageSchema.BUILD_HOST).map(host -> ObjectNames.resolveReference("host", host));
+    }
+
+    EngineLocation builder() {
+        return Values.boolOf(values, ImageSchema.SIMULATED).orElse(false)
+                ? EngineLocation.SIMULATED
+                : buildHost().map(EngineLocation::of).orElse(EngineLocation.LOCAL);
+    }
+
+    List<String> preload() {
+        return Values.textsOf(values, ImageSchema.PRELOAD);
+    }
+
+    BuildContext files(Path directory) throws IOException {
+        return BuildContext.read(
+                directory.resolve(text(ImageSchema.CONTEXT).orElseThrow()),
+                text(ImageSchema.DOCKERFILE).orElseThrow());
+    }
+
+    /** Returns the digest of a context as the spec holds it. */
+    static String shortDigest(BuildContext files) throws IOException {
+        return files.digest().substring(0, 2 * TAG_LENGTH);
+    }
+
+    List<PreloadArchive> archives(Path directory) throws IOException {
+        List<PreloadArchive> archives = new ArrayList<>();
+        for (String path : preload()) {
+            archives.add(PreloadArchive.read(directory.resolve(path)));
+        }
+        return archives;
+    }
+
+    /** Returns a digest of the images in the archives, or an empty string if there are no archives. */
+    static String digestOf(List<PreloadArchive> archives) {
+        String manifests = archives.stream().map(PreloadArchive::manifest).collect(Collectors.joining());
+        return archives.isEmpty() ? "" : Sha256.hex(manifests.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns the image's name, or empty while an input is unknown. Sensitive arguments enter through a salted digest,
+     * so that the name does not help to guess them. Changing what is hashed rebuilds every user's images.
+     *
+     * @param revision how often the user has forced a rebuild
+     */
+    Optional<ImageName> name(String preloadDigest, long revision, SecretDigest digests) {
+        Value args = values.get(ImageSchema.ARGS);
+        if (OpaqueValues.containsUnknown(args) || OpaqueValues.containsUnknown(values.get(ImageSchema.TARGET))) {
+            return Optional.empty();
+        }
+        ArrayNode inputs = EngineJson.array().add(preloadDigest).add(revision);
+        // Without a platform the builder decides the architecture, so another builder must not reuse the old build.
+        String platformKey = text(ImageSchema.PLATFORM).isPresent() ? ImageSchema.PLATFORM : ImageSchema.BUILD_HOST;
+        Stream.of(ImageSchema.CONTEXT_DIGEST, ImageSchema.TARGET, platformKey)
+                .forEach(key -> inputs.add(text(key).orElse("")));
+        if (OpaqueValues.containsSecret(args)) {
+            inputs.add(digests.of(OpaqueValues.reveal(args)));
+        } else {
+            Values.textMapOf(values, ImageSchema.ARGS).forEach(inputs.addObject()::put);
+        }
+        String tag = Sha256.hex(EngineJson.write(inputs).getBytes(StandardCharsets.UTF_8))
+                .substring(0, TAG_LENGTH);
+        return text(ImageSchema.REPOSITORY).map(repository -> new ImageName(repository + ":" + tag));
+    }
+}

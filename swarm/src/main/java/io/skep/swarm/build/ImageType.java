@@ -1,0 +1,245 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PinnedSpec;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The {@code image} resource type: an image that skep builds from source. Its tag is a digest of the build's inputs, so
+ * a change to the source is a change to the name that services use. {@link NodeImagesType} brings it to the nodes.
+ */
+public final class ImageType implements ResourceType {
+    public static final String KIND = "image";
+
+    /** Returns the image that a service's spec names through an expression such as {@code image.app.name}. */
+    static List<Address> referencedBy(Entries service) {
+        return OpaqueValues.origins(List.of(service.get("image"))).stream()
+                .map(origin -> Address.parse(origin.resource()))
+                .filter(address -> address.kind().equals(KIND))
+                .toList();
+    }
+
+    /** Returns whether a service runs an image that skep builds. */
+    public static boolean isUsedBy(Entries service) {
+        return !referencedBy(service).isEmpty()
+                || Values.textOf(service, "image")
+                        .map(ImageName::new)
+                        .filter(ImageName::isBuilt)
+                        .isPresent();
+    }
+
+    /** Returns the value of {@code image.NAME.name}. */
+    public static Value nameOf(Address image) {
+        return new Value.Later(
+                new Value.Source(image + "." + ImageOutputs.NAME, Entries.NONE),
+                new TreeSet<>(Set.of(new Value.Origin(image.toString(), ImageOutputs.NAME))));
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Schema schema() {
+        return ImageSchema.RESOURCE;
+    }
+
+    @Override
+    public List<String> outputNames() {
+        return List.of(ImageOutputs.NAME);
+    }
+
+    /** An image exists as long as its builder or any node has it. A failed read never counts as a missing image. */
+    @Override
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        ImageOutputs built = new ImageOutputs(target.outputs());
+        Optional<ImageName> name = built.name();
+        if (name.isEmpty()) {
+            return new Observed.Absent();
+        }
+        ImageSearch search = ImageSearch.run(context, name.get(), built);
+        if (search.source().isEmpty() && search.askedAllNodes()) {
+            return new Observed.Absent(built.previous().isPresent() ? "its previous build" : "");
+        }
+        Entries values =
+                target.spec().with(ImageSchema.CONTEXT_DIGEST, target.outputs().get(ImageSchema.CONTEXT_DIGEST));
+        if (target.desired()
+                .filter(spec -> !hasSameArchives(context, new ImageSpec(spec), built))
+                .isPresent()) {
+            values = values.with(ImageSchema.PRELOAD, Values.texts(List.of("(other images)")));
+        }
+        return new Observed.Present(values, target.outputs());
+    }
+
+    private static boolean hasSameArchives(ReadContext context, ImageSpec spec, ImageOutputs built) {
+        try {
+            return ImageSpec.digestOf(spec.archives(context.directory())).equals(built.preloadDigest());
+        } catch (IOException e) {
+            // The plan may create the archive. If it does not, the build reports this error.
+            return false;
+        }
+    }
+
+    @Override
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
+        String subject = desired.address() + " (" + desired.location() + ")";
+        ImageOutputs built = ImageOutputs.of(observed);
+        // A moved image keeps its repository, so that the move changes no service.
+        String repository = new ImageOutputs(target.outputs())
+                .name()
+                .map(ImageName::repository)
+                .orElseGet(() -> ImageSpec.repository(context.ownership(), desired.address()));
+        Entries pinned = Entries.NONE.with(ImageSchema.REPOSITORY, Values.text(repository));
+        try {
+            String digest = ImageSpec.shortDigest(new ImageSpec(desired.spec()).files(context.directory()));
+            pinned = pinned.with(ImageSchema.CONTEXT_DIGEST, Values.text(digest));
+            ImageSpec spec = new ImageSpec(desired.spec().overlaidWith(pinned));
+            expectedPlatform(context, spec, built)
+                    .ifPresent(
+                            platform -> PlannedPlatforms.of(context).byImage().put(desired.address(), platform));
+            return new PinnedSpec(pinned, List.of());
+        } catch (IOException e) {
+            Diagnostic error = Diagnostic.error("Cannot read the build context", subject + ": " + e.getMessage() + ".")
+                    .withHint(
+                            "\"context\" is relative to the topology's directory, and \"dockerfile\" to the context.");
+            return new PinnedSpec(pinned, List.of(error));
+        } catch (RemoteException e) {
+            Diagnostic warning = Diagnostic.warning(
+                            "Cannot reach the build engine", subject + " must be built, but " + ErrorText.of(e) + ".")
+                    .withHint("Start Docker Engine, or set build_host to build on one of the hosts.");
+            return new PinnedSpec(pinned, List.of(warning));
+        }
+    }
+
+    /** Returns the platform that the image will have, or empty if the host that builds it does not exist yet. */
+    private static Optional<Platform> expectedPlatform(ReadContext context, ImageSpec spec, ImageOutputs built)
+            throws RemoteException, InterruptedException {
+        SecretDigest digests = new SecretDigest(context.ownership().lineage());
+        if (built.name().isPresent()
+                && built.name().equals(spec.name(built.preloadDigest(), built.revision(), digests))) {
+            return Optional.of(built.platform());
+        }
+        Optional<Platform> configured = spec.text(ImageSchema.PLATFORM).map(Platform::parse);
+        EngineLocation builder = spec.builder();
+        if (builder.equals(EngineLocation.LOCAL)) {
+            Platform nativePlatform = new EngineImages(builder.reader(context)).nativePlatform();
+            return Optional.of(configured.orElse(nativePlatform));
+        }
+        Optional<Address> host = builder.host();
+        if (configured.isPresent() || host.isEmpty()) {
+            return Optional.of(configured.orElse(BuildImage.SIMULATED_PLATFORM));
+        }
+        return context.observed(host.get()) instanceof Observed.Present
+                ? Optional.of(NodeImagesType.platformOf(context, host.get()))
+                : Optional.empty();
+    }
+
+    /** The name is known in the plan, unless an argument is unknown or an archive has yet to be read. */
+    @Override
+    public Entries plannedOutputs(Change change, Observed observed, SecretDigest digests) {
+        ImageOutputs built = ImageOutputs.of(observed);
+        ImageSpec spec = new ImageSpec(desiredSpec(change));
+        boolean archivesKnown = change instanceof Change.Update update
+                ? update.differences().stream()
+                        .noneMatch(difference -> difference.path().equals(ImageSchema.PRELOAD))
+                : spec.preload().isEmpty();
+        Optional<ImageName> name = spec.name(
+                        spec.preload().isEmpty() ? "" : built.preloadDigest(), built.revisionAfter(change), digests)
+                .filter(_ -> archivesKnown);
+        return Entries.of(Map.of(
+                ImageOutputs.NAME,
+                name.<Value>map(known -> Values.text(known.text())).orElse(Value.NOTHING)));
+    }
+
+    private static Entries desiredSpec(Change change) {
+        return switch (change) {
+            case Change.Create create -> create.after();
+            case Change.Update update -> update.after();
+            case Change.Replace replace -> replace.after();
+            case Change.NoOp _, Change.Delete _, Change.Forget _ -> Entries.NONE;
+        };
+    }
+
+    @Override
+    public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+        return Values.textOf(desiredSpec(dependencyChange), "file")
+                .filter(file -> dependencyChange.address().kind().equals("archive"))
+                .filter(new ImageSpec(desired).preload()::contains)
+                .map(file ->
+                        new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
+                .stream()
+                .toList();
+    }
+
+    /** The nodes keep the image when its builder is replaced. */
+    @Override
+    public boolean survivesReplacementOf(Set<Address> dependencies) {
+        return true;
+    }
+
+    /** A build precedes the upgrade of its builder. Otherwise drained nodes would wait for each other's upgrades. */
+    @Override
+    public boolean waitsFor(Change dependencyChange) {
+        return !(dependencyChange instanceof Change.Update
+                && Set.of("host", "engine").contains(dependencyChange.address().kind()));
+    }
+
+    @Override
+    public boolean createsBeforeDestroy() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<Step> planSteps(Change change, PlanContext context) {
+        Address address = change.address();
+        ImageOutputs built = ImageOutputs.of(context.observed(address));
+        Change planned = context.change(address);
+        return switch (change) {
+            case Change.Create _, Change.Update _, Change.Replace _ ->
+                List.of(new BuildImage(address, desiredSpec(change), built.values(), built.revisionAfter(planned)));
+            // The build that a replacement supersedes stays for a rollback.
+            case Change.Delete delete ->
+                delete.isDeposed() ? List.of() : List.of(new RemoveImage(address, delete.before()));
+            case Change.NoOp _, Change.Forget _ -> List.of();
+        };
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        return Map.of("BuildImage", BuildImage.class, "RemoveImage", RemoveImage.class);
+    }
+}

@@ -1,0 +1,178 @@
+package io.skep.swarm.build;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PinnedSpec;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
+import io.skep.swarm.manager.HostEngines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The {@code node_images} resource type. {@code node_images.X} is the set of built images that {@code host.X} must have.
+ * It has no block: {@link ImagePlacement} derives it. One resource per node lets copies run in parallel, and lets a node
+ * wait for its own images only.
+ */
+public final class NodeImagesType implements ResourceType {
+    public static final String KIND = "node_images";
+    static final String IMAGES = "images";
+    static final String ARCHITECTURES = "architectures";
+
+    /** Marks a node whose images were copied at least once. */
+    static final Entries OUTPUTS = Entries.NONE.with("copied", Values.bool(true));
+
+    private static final Schema SCHEMA = Schema.of(
+            Attribute.optional(
+                    IMAGES, new Type.MapOf(new Type.Text(), false), "The name of each image, by its address."),
+            Attribute.optional(
+                    ARCHITECTURES,
+                    new Type.MapOf(new Type.ListOf(new Type.Text(), false), false),
+                    "The architectures to which the services limit an image. Other nodes do not get it."));
+
+    /** Returns the engines of the nodes that have received images. */
+    static List<EngineLocation> locations(ReadContext context) {
+        return context.findByOutput(KIND, "copied", "true").stream()
+                .map(EngineLocation::of)
+                .toList();
+    }
+
+    /** Returns a host's platform. The host needs no engine yet. */
+    static Platform platformOf(ReadContext context, Address host) throws RemoteException, InterruptedException {
+        CommandResult result = context.connectReadOnly(host.as("host")).query(Command.readOnly("uname", "-m"));
+        if (!result.isSuccess()) {
+            throw new RemoteException(
+                    host.label() + ": `uname -m` failed: " + result.stderr().strip(), false);
+        }
+        return Platform.parse("linux/" + result.stdout().strip());
+    }
+
+    /** Returns whether the services that use an image keep its tasks off nodes of this platform. */
+    static boolean isKeptOff(Entries spec, String image, Platform node) {
+        List<String> allowed = Values.textsOf(Values.entriesOf(spec, ARCHITECTURES), image);
+        return !allowed.isEmpty() && !allowed.contains(node.architecture());
+    }
+
+    static String mismatch(String image, Platform built, Address node, Platform actual) {
+        return image + " is built for " + built + ", but " + node.label() + " is " + actual + " and may run it";
+    }
+
+    static String mismatchHint(Platform built, Platform actual) {
+        return "Set platform = \"" + actual + "\" or build_host in the image, or platforms = [\"" + built
+                + "\"] in its services";
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Schema schema() {
+        return SCHEMA;
+    }
+
+    @Override
+    public List<String> outputNames() {
+        return List.of();
+    }
+
+    @Override
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        Observed engine = context.observed(target.address().as("engine"));
+        if (target.stored().isEmpty() || engine instanceof Observed.Absent) {
+            return new Observed.Absent();
+        } else if (engine instanceof Observed.Unreachable) {
+            return engine;
+        }
+        try {
+            List<ImageName> present = new EngineImages(HostEngines.reader(context, target.address())).built();
+            SortedMap<String, String> images = new TreeMap<>();
+            for (Map.Entry<String, String> image :
+                    Values.textMapOf(target.spec(), IMAGES).entrySet()) {
+                if (present.contains(new ImageName(image.getValue()))
+                        || isKeptOff(target.spec(), image.getKey(), platformOf(context, target.address()))) {
+                    images.put(image.getKey(), image.getValue());
+                }
+            }
+            return new Observed.Present(target.spec().with(IMAGES, Values.textEntries(images)), OUTPUTS);
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(ErrorText.of(e));
+        }
+    }
+
+    /** Refuses an image that the node cannot run. For a host that cannot be asked yet, {@link CopyImages} does. */
+    @Override
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
+        Address address = desired.address();
+        Observed host = context.observed(address.as("host"));
+        if (!(host instanceof Observed.Present) || host.isStopped() || observed instanceof Observed.Unreachable) {
+            return PinnedSpec.NONE;
+        }
+        Platform actual;
+        try {
+            actual = platformOf(context, address);
+        } catch (RemoteException e) {
+            String detail =
+                    "The architecture of " + address.label() + " is checked during apply: " + ErrorText.of(e) + ".";
+            return new PinnedSpec(Entries.NONE, List.of(Diagnostic.warning("Architecture not known", detail)));
+        }
+        List<Diagnostic> errors = new ArrayList<>();
+        for (String image : Values.entriesOf(desired.spec(), IMAGES).entries().keySet()) {
+            Platform built = PlannedPlatforms.of(context).byImage().get(Address.parse(image));
+            if (built != null && !actual.canRun(built) && !isKeptOff(desired.spec(), image, actual)) {
+                errors.add(Diagnostic.error("Wrong architecture", mismatch(image, built, address, actual) + ".")
+                        .withHint(mismatchHint(built, actual) + "."));
+            }
+        }
+        return new PinnedSpec(Entries.NONE, errors);
+    }
+
+    /** Services outlive the nodes that hold their images. */
+    @Override
+    public boolean replacesDependents() {
+        return false;
+    }
+
+    @Override
+    public List<Step> planSteps(Change change, PlanContext context) {
+        return switch (change) {
+            case Change.Create(Address address, Entries after, boolean _) -> List.of(new CopyImages(address, after));
+            case Change.Update update -> List.of(new CopyImages(update.address(), update.after()));
+            case Change.Delete(Address address, Entries _, String _) ->
+                // An engine that is down must not keep its host from being destroyed.
+                context.observed(address) instanceof Observed.Present
+                        ? List.of(new RemoveNodeImages(address))
+                        : List.of();
+            case Change.Replace _, Change.NoOp _, Change.Forget _ -> List.of();
+        };
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        return Map.of("CopyImages", CopyImages.class, "RemoveNodeImages", RemoveNodeImages.class);
+    }
+}

@@ -1,0 +1,60 @@
+package io.skep.swarm.build.context;
+
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.image.ImageName;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * An image archive that a build uses as a base.
+ *
+ * @param manifest the text of its {@code manifest.json}, which names the digest of each image
+ */
+public record PreloadArchive(Path file, String manifest) {
+    /** Reads the manifest of an archive, which may be compressed with gzip. */
+    public static PreloadArchive read(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("the image archive " + file + " does not exist");
+        }
+        try (BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file))) {
+            raw.mark(2);
+            boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
+            raw.reset();
+            TarArchiveInputStream tar = new TarArchiveInputStream(compressed ? new GZIPInputStream(raw) : raw);
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.getName().replaceFirst("^\\./", "").equals("manifest.json")) {
+                    return new PreloadArchive(file, EngineJson.write(EngineJson.parse(tar.readAllBytes())));
+                }
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException(file + " is not an image archive: " + e.getMessage(), e);
+        }
+        throw new IOException(file + " is not an image archive: it has no manifest.json (`docker save` writes one)");
+    }
+
+    /** Returns whether each tag of the archive names the same image on the engine. */
+    public boolean isLoaded(EngineReader engine) throws RemoteException, InterruptedException {
+        for (JsonNode image : EngineJson.parse(manifest)) {
+            String id = "sha256:" + image.path("Config").asString("").replaceAll(".*/|\\.json$", "");
+            if (image.path("RepoTags").isEmpty()) {
+                return false;
+            }
+            for (JsonNode tag : image.path("RepoTags")) {
+                if (engine.find(new ImageName(tag.asString("")).inspectPath())
+                        .filter(found -> found.path("Id").asString("").equals(id))
+                        .isEmpty()) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,81 @@
+package io.skep.swarm.stack.convert;
+
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageBlock;
+import io.skep.swarm.build.ImageSchema;
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Converts the {@code build} key of a service to an {@code image} block. */
+final class BuildConverter {
+    private static final Set<String> CONVERTED = Set.of("context", "dockerfile", "args", "target", "platforms");
+
+    /** The keys that leave the image as it is. Ignoring any other key would build something else than the file asks for. */
+    private static final Set<String> IGNORABLE =
+            Set.of("cache_from", "cache_to", "labels", "no_cache", "provenance", "pull", "sbom", "tags");
+
+    private BuildConverter() {}
+
+    /**
+     * Returns the body of the block.
+     *
+     * @param stackBody the body of the {@code stack} block
+     * @param defaultContext the directory of the stack's first Compose file
+     */
+    static Entries convert(ComposeService service, Entries stackBody, String defaultContext) {
+        Mapping build = service.definition().mapping("build");
+        SourceRange location = service.location("build");
+        BlockDraft draft = new BlockDraft(
+                new ImageBlock().schema(),
+                service.path("build"),
+                location,
+                service.stack().unsupportedKeys());
+        draft.put(ImageSchema.CONTEXT, Values.text(build.text("context").orElse(defaultContext)), "context", location);
+        ComposeService.copyScalars(build, draft, ImageSchema.DOCKERFILE, ImageSchema.TARGET);
+        draft.put(ImageSchema.ARGS, args(service, build.mapping("args")), "args", build.keyRange("args"));
+        List<String> platforms = build.get("platforms").map(YamlNode::texts).orElse(List.of());
+        Optional<String> platform = service.definition()
+                .text("platform")
+                .or(() -> platforms.stream().findFirst());
+        platform.ifPresent(text -> draft.put(ImageSchema.PLATFORM, Values.text(text), "platforms", location));
+        if (platforms.size() > 1 && service.definition().text("platform").isEmpty()) {
+            service.reportError(
+                    "build.platforms",
+                    "skep builds an image for one platform. Choose it with the service's \"platform\".",
+                    build.keyRange("platforms"));
+        }
+        for (String key : build.entries().keySet()) {
+            if (IGNORABLE.contains(key)) {
+                service.reportUnsupported(
+                        "build." + key, "skep builds the image without this setting.", build.keyRange(key));
+            } else if (!CONVERTED.contains(key) && !key.startsWith("x-")) {
+                service.reportError(
+                        "build." + key,
+                        "skep cannot build with this setting. Remove it, or push the image to a registry.",
+                        build.keyRange(key));
+            }
+        }
+        return draft.build()
+                .with(ImageSchema.BUILD_HOST, stackBody.get("build_host"))
+                .with(ImageSchema.PRELOAD, stackBody.get("build_preload"));
+    }
+
+    /** A name without a value inherits the value of the stack's variable, and is left out if there is none. */
+    private static Entries args(ComposeService service, Mapping args) {
+        Map<String, Value> values = new TreeMap<>();
+        args.entries()
+                .forEach((name, entry) -> YamlNode.text(entry.value())
+                        .<Value>map(Values::text)
+                        .or(() -> service.stack().variables().value(name))
+                        .ifPresent(value -> values.put(name, value)));
+        return Entries.of(values);
+    }
+}
