@@ -29,6 +29,7 @@ prepare_lab() {
     ready_image_builder
     ready_state_servers
     ready_reference_cli
+    ready_promtool
     command -v curl >/dev/null 2>&1 || install_packages "curl, which fetches the quickstart's page," curl
     export DOCKER_HOST=${DOCKER_HOST:-${local_engine:?}}
     export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_CHECKS_DISABLE=true
@@ -90,6 +91,26 @@ ready_node() {
 ready_browser() {
     { command -v chromium && command -v chromedriver; } >/dev/null 2>&1 ||
         install_packages "Chromium, in which the page of skep ui is tested," chromium chromium-driver fonts-dejavu-core
+}
+
+# Checks the metrics and the alert rules. Before Debian 13 it is part of the package prometheus, whose installation would start
+# a server, so the program is only unpacked.
+ready_promtool() {
+    local directory=${home:?}/target/promtool package=prometheus
+    [ ! -x "$directory/promtool" ] || return 0
+    rm -rf "$directory"
+    mkdir -p "$directory"
+    if command -v promtool >/dev/null 2>&1; then
+        ln -s "$(command -v promtool)" "$directory/promtool"
+        return
+    fi
+    command -v apt-get >/dev/null 2>&1 || stop "the tests need promtool, which comes with Prometheus. Install it."
+    refresh_package_lists
+    if apt-cache show promtool 2>/dev/null | grep -q '^Filename:'; then package=promtool; fi
+    say "unpacking promtool from the package $package into $directory"
+    (cd "$directory" && apt-get -qq -o APT::Sandbox::User="$(id -un)" download "$package" &&
+        dpkg-deb --fsys-tarfile ./*.deb | tar -x --no-same-owner --strip-components=3 ./usr/bin/promtool && rm ./*.deb) ||
+        stop "cannot download the package $package. Run apt-get update, then run the command again."
 }
 
 # What nearly every test on real hosts starts from.

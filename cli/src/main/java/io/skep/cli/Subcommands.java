@@ -9,6 +9,7 @@ import io.skep.cli.command.connect.SshCommand;
 import io.skep.cli.command.inspect.AuditCommand;
 import io.skep.cli.command.inspect.DoctorCommand;
 import io.skep.cli.command.inspect.GraphCommand;
+import io.skep.cli.command.inspect.HistoryCommand;
 import io.skep.cli.command.inspect.LogsCommand;
 import io.skep.cli.command.inspect.OutputCommand;
 import io.skep.cli.command.inspect.PsCommand;
@@ -75,6 +76,7 @@ final class Subcommands {
                             new Subcommand("logs", LogsCommand::new),
                             new Subcommand("output", OutputCommand::new),
                             new Subcommand("show", ShowCommand::new),
+                            new Subcommand("history", HistoryCommand::new),
                             new Subcommand("doctor", DoctorCommand::new),
                             new Subcommand("audit", AuditCommand::new))),
             new HelpGroup(

@@ -2,7 +2,9 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.apply.Pace;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +70,23 @@ class SignalsTest {
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
         start("state", "list");
         assertThat(readRemainingOutput()).isEqualTo("nap.a");
+        assertThat(history()).containsPattern("apply +interrupted +1 started");
+    }
+
+    @Test
+    void the_history_tells_a_running_apply_from_a_killed_one() throws IOException, InterruptedException {
+        startApply("nap \"a\" { millis = 3600000 }\n");
+        waitFor("nap.a: Take nap.a ...");
+        assertThat(history()).containsPattern("apply +running +1 started");
+
+        skep.destroyForcibly().waitFor();
+
+        assertThat(history()).containsPattern("apply +killed +1 started");
+    }
+
+    /** Runs in this process, which saves starting a JVM. */
+    private String history() {
+        return new SimulatedSkep(directory, Pace.real()).type("history").out();
     }
 
     private void startApply(String topology) throws IOException {

@@ -9,8 +9,10 @@ import io.skep.plans.core.config.load.StateSettingsReader;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.RunOrigin;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.EncryptionKeys;
+import io.skep.plans.core.store.ProcessIdentity;
 import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.provision.tls.TopologyKeyUsage;
@@ -69,6 +71,11 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
                 .get()
                 .createStateStore(settings, workspace.directory(), encryption, backendEnvironment(skep));
         store.onChange(skep::markChanged);
+        store.attributeTo(() -> RunOrigin.of(
+                skep.commandName(),
+                ProcessIdentity.current().machineName(),
+                SkepVersion.NUMBER,
+                skep.context().environment()));
         return store.withSharedKeys(
                 new KeyDirectory(workspace.directory()), encryption, new TopologyKeyUsage(workspace.directory()));
     }

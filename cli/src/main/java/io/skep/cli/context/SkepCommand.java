@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * The top-level {@code skep} command, with the options that precede a subcommand. Subcommands access it through {@code
@@ -54,6 +57,20 @@ public final class SkepCommand {
             description = "Show this help.")
     private boolean help;
 
+    /** Null unless picocli has parsed this command. */
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    /** Returns the subcommand that is running, without its arguments, such as {@code state rm}. */
+    String commandName() {
+        return spec == null
+                ? "machine"
+                : spec.commandLine().getParseResult().asCommandLineList().stream()
+                        .skip(1)
+                        .map(picocli.CommandLine::getCommandName)
+                        .collect(Collectors.joining(" "));
+    }
+
     /** Returns the absolute path of the directory that contains the topology and its local state. It may not exist. */
     public Path directory() {
         return chdir.toAbsolutePath().normalize();
@@ -73,6 +90,7 @@ public final class SkepCommand {
                         outputs.terminal(),
                         context.clock(),
                         context.components()));
+        skep.spec = spec;
         skep.invocationPrefix = Workspace.VARIABLE + "=" + name + " ";
         return skep;
     }

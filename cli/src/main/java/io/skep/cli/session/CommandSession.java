@@ -91,7 +91,17 @@ public final class CommandSession implements AutoCloseable {
      */
     static int run(SkepCommand skep, PlanningOptions options, OutputOptions outputOptions, SessionAction action)
             throws Exception {
-        CommandContext context = skep.context();
+        return run(skep, skep.context(), options, outputOptions, action);
+    }
+
+    /** Runs an action in a new session whose reporter writes to the given context. */
+    static int run(
+            SkepCommand skep,
+            CommandContext context,
+            PlanningOptions options,
+            OutputOptions outputOptions,
+            SessionAction action)
+            throws Exception {
         try (Reporter reporter = outputOptions.json()
                         ? new JsonReporter(context)
                         : new HumanReporter(

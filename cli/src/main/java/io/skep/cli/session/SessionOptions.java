@@ -1,6 +1,8 @@
 package io.skep.cli.session;
 
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.core.config.VariableInput;
 import java.util.List;
 import picocli.CommandLine;
@@ -40,6 +42,20 @@ public final class SessionOptions {
     /** Runs an action in a session with these options and returns the exit code. */
     public int run(CommandSession.SessionAction action) throws Exception {
         return CommandSession.run(skep(), planning, output, action);
+    }
+
+    /** Like {@link #run}, but leaves standard output to the action: progress and warnings go to standard error. */
+    public int runReportingToStandardError(CommandSession.SessionAction action) throws Exception {
+        CommandContext context = skep().context();
+        CommandContext redirected = new CommandContext(
+                context.in(),
+                context.err(),
+                context.err(),
+                context.environment(),
+                _ -> Terminal.NONE,
+                context.clock(),
+                context.components());
+        return CommandSession.run(skep(), redirected, planning, output, action);
     }
 
     /** Prints a failure, after a prefix, as if it had ended the command. Returns its exit code. */

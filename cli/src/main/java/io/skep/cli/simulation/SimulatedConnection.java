@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.simulated.Fate;
 import io.skep.provision.doctor.ContainerNetworking;
+import io.skep.provision.doctor.LatencyProbe;
 import io.skep.provision.doctor.SimulatedInspection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,6 +118,7 @@ final class SimulatedConnection implements Connection {
                 .respond(command)
                 .map(fleet::applyPortBlocks)
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
+                .or(() -> LatencyProbe.simulate(command, address -> fleet.roundTrip(hostName, address)))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
                         "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: "

@@ -41,6 +41,7 @@ import java.util.function.Supplier;
  * <p>Operations take no time, except for waits on the given clock. Thread-safe.
  */
 public class SimulatedFleet implements Hosts, AutoCloseable {
+    private static final Duration LAN_ROUND_TRIP = Duration.ofNanos(400_000);
 
     private static final String COMPUTER_KEY_PREFIX = "computer/";
     private static final String RUN_NUMBER_KEY = "turn";
@@ -57,6 +58,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     private final SortedMap<Integer, SimulatedHost> hosts = new TreeMap<>();
     private final Map<Integer, SimulatedHost> unreachableHosts = new ConcurrentHashMap<>();
     private final Set<String> blockedAddresses = ConcurrentHashMap.newKeySet();
+    private final Map<String, Duration> delays = new ConcurrentHashMap<>();
     private final Map<Integer, HostFaults> faultsByMachineNumber = new ConcurrentHashMap<>();
     private final int runNumber;
 
@@ -228,6 +230,23 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     /** Makes a host drop all port probes from other hosts. */
     public void block(String name) {
         blockedAddresses.add(machine(name).address());
+    }
+
+    /** Adds to the time of every round trip between a host and the others. */
+    public void delay(String name, Duration delay) {
+        delays.put(name, delay);
+    }
+
+    /** Returns the round-trip time from a host to an address, or empty if the address drops probes. */
+    Optional<Duration> roundTrip(String from, String address) {
+        return machines.all().stream()
+                .filter(machine -> machine.address().equals(address))
+                .map(machine -> machine.tag().name())
+                .findFirst()
+                .filter(_ -> !blockedAddresses.contains(address))
+                .map(to -> LAN_ROUND_TRIP
+                        .plus(delays.getOrDefault(from, Duration.ZERO))
+                        .plus(delays.getOrDefault(to, Duration.ZERO)));
     }
 
     /** Adjusts a command's result so that probes sent to blocked hosts fail. */

@@ -18,7 +18,7 @@ public record CertificateSummary(RefreshResult refresh) {
     private static final String VALID = "valid";
     private static final String CERTIFICATE = "certificate";
     private static final Set<String> STATUS_PATHS = Set.of(CERTIFICATE, "tls." + CERTIFICATE);
-    private static final Set<String> KINDS_WITH_CERTIFICATES = Set.of("tls", "client", "engine");
+    static final Set<String> KINDS_WITH_CERTIFICATES = Set.of("tls", "client", "engine");
     private static final int DATE_LENGTH = 10;
 
     /** Returns whether any engine has a certificate. */

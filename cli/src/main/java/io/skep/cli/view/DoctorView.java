@@ -5,9 +5,11 @@ import io.skep.cli.terminal.Table;
 import io.skep.cli.view.diff.StatusWording;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostInspection;
+import io.skep.provision.doctor.HostLatency;
 import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.SwarmPort;
 import io.skep.swarm.legacy.LegacyStatus;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +28,7 @@ public record DoctorView(
         SortedMap<String, HostInspection> hosts,
         List<SwarmPort> ports,
         List<PortProbeResult> probes,
+        List<HostLatency> latencies,
         List<Finding> findings,
         List<LegacyStatus> legacyContainers) {
 
@@ -43,6 +46,13 @@ public record DoctorView(
                 probes.stream()
                         .map(probe -> new PortProbeResult(
                                 display.apply(probe.from()), display.apply(probe.to()), probe.port(), probe.state()))
+                        .toList(),
+                latencies.stream()
+                        .map(latency -> new HostLatency(
+                                display.apply(latency.from()),
+                                display.apply(latency.to()),
+                                latency.betweenManagers(),
+                                latency.roundTrip()))
                         .toList(),
                 findings.stream()
                         .map(finding -> new Finding(
@@ -71,6 +81,7 @@ public record DoctorView(
         text.append(new LegacySwarmView(legacyContainers).text());
         ports.forEach(
                 port -> renderMatrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
+        text.append(new LatencyView(latencies).text());
         if (findings.isEmpty()) {
             return text.append("\nNo problems found.").toString();
         }
@@ -109,18 +120,14 @@ public record DoctorView(
         for (int column = 0; column < destinations.size(); column++) {
             header[column + 1] = "to " + destinations.get(column);
         }
+        Map<List<String>, String> labels = new HashMap<>();
+        portProbes.forEach(probe -> labels.put(List.of(probe.from(), probe.to()), label(probe.state())));
         Table table = new Table(header);
         for (String source : sources) {
             String[] row = new String[header.length];
             row[0] = "from " + source;
             for (int column = 0; column < destinations.size(); column++) {
-                String destination = destinations.get(column);
-                row[column + 1] = portProbes.stream()
-                        .filter(probe ->
-                                probe.from().equals(source) && probe.to().equals(destination))
-                        .findFirst()
-                        .map(probe -> label(probe.state()))
-                        .orElse("");
+                row[column + 1] = labels.getOrDefault(List.of(source, destinations.get(column)), "");
             }
             table.addRow(row);
         }
@@ -159,6 +166,7 @@ public record DoctorView(
                                         .with("protocol", probe.port().protocol())
                                         .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
                                 .toList())
+                .with("latency", new LatencyView(latencies).json())
                 .with(
                         "findings",
                         findings.stream()

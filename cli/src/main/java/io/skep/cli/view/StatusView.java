@@ -79,9 +79,7 @@ public final class StatusView {
                 .filter(resource -> resource.status() != ResourceStatus.SETTLED)
                 .forEach(resource -> problems.add(
                         resource.address() + " has an unfinished change. Run `skep plan` to see what remains."));
-        refresh.drift().stream()
-                .filter(change -> !CertificateSummary.isStatusOnlyChange(change) && !isStopped(change.address()))
-                .forEach(change -> problems.add(describeDrift(change)));
+        drift().forEach(change -> problems.add(describeDrift(change)));
         text.append(problems.isEmpty() ? "\nNo drift.\n" : "\nNeeds attention:\n");
         HostMessages.forResources(state.resources().keySet())
                 .group(problems, problem -> problem)
@@ -90,6 +88,13 @@ public final class StatusView {
                         .append(group.otherHostsAfter("\n  "))
                         .append('\n'));
         return text.toString().stripTrailing();
+    }
+
+    /** Returns the changes made outside of skep. A stopped host and an aging certificate are not among them. */
+    List<Change> drift() {
+        return refresh.drift().stream()
+                .filter(change -> !CertificateSummary.isStatusOnlyChange(change) && !isStopped(change.address()))
+                .toList();
     }
 
     private String renderHosts() {

@@ -100,6 +100,16 @@ class SecretsAndConfigsTest {
                         .run("plan", "-detailed-exitcode")
                         .exitCode())
                 .isZero();
+        assertThat(debugLog())
+                .content()
+                .contains("[DEBUG] ssh ", "/secrets/create")
+                .doesNotContain("canary-one", "SWMTKN");
+        assertThat(skepWithPassword("canary-one").succeed("history", "1"))
+                .contains("secret.db")
+                .doesNotContain("canary-one");
+        assertThat(skepWithPassword("canary-one").succeed("status", "-prometheus"))
+                .contains("skep_swarm_up")
+                .doesNotContain("canary-one");
         assertThat(new SecretScanner(List.of("canary-one")).scanFiles(example.directory()))
                 .isEmpty();
     }
@@ -154,7 +164,13 @@ class SecretsAndConfigsTest {
     }
 
     private Skep skepWithPassword(String password) {
-        return example.skep(Map.of("SKEP_VAR_password", password));
+        return example.skep(Map.of(
+                "SKEP_VAR_password", password, "SKEP_LOG_PATH", debugLog().toString()));
+    }
+
+    /** In the topology's directory, so that every scan for a secret covers it. */
+    private Path debugLog() {
+        return example.directory().resolve("debug.log");
     }
 
     /**

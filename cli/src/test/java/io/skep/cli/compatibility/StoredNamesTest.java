@@ -13,6 +13,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.LockRecord;
+import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.JournalCodec;
 import io.skep.plans.resource.Address;
@@ -58,6 +59,7 @@ class StoredNamesTest {
         roots.put("<plan>", Plan.class);
         roots.put("<journal>", JournalCodec.Line.class);
         roots.put("<lock>", LockRecord.class);
+        roots.put("<run>", RunRecord.class);
         roots.put("<keys>", KeyBundle.class);
         List<String> lines = new ArrayList<>();
         for (Map.Entry<String, Class<?>> root : roots.entrySet()) {

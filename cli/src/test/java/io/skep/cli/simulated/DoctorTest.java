@@ -54,7 +54,35 @@ class DoctorTest {
                 .containsPattern("a +29.0.2\\+dfsg1 +active +6.1.0 +20480 MB +ok +1500")
                 .containsPattern("2377/tcp +to a\\nfrom b +open")
                 .containsPattern("7777/udp +to a +to b\\nfrom a +open\\nfrom b +open")
+                .containsPattern("Latency \\(ms\\) +to a +to b\\nfrom a +0.4\\nfrom b +0.4")
                 .contains("No problems found.");
+    }
+
+    @Test
+    void warns_about_a_distant_manager_and_measures_a_large_fleet_only_against_its_managers() throws IOException {
+        Path topology = directory.resolve("main.hcl");
+        Files.writeString(
+                topology,
+                Files.readString(topology)
+                        .replace("\"a\" {", "\"a\" {\ncount = 3")
+                        .replace("\"b\" {", "\"b\" {\ncount = 12"));
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        world.delay("a-2", Duration.ofMillis(150));
+        world.delay("b-9", Duration.ofMillis(300));
+        world.block("a-1");
+
+        Left result = skep.type("doctor", "-no-ports");
+
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        assertThat(result.out())
+                .containsPattern("from b-9 +300.4 +\\? +450.4")
+                .contains("and 2 more, none of them slower.", "Warning: a-0: a round trip to manager a-2 takes 150 ms")
+                .doesNotContain("to b-", "Warning: b-9", "Warning: a-2");
+        assertThat(skep.type("doctor", "-no-ports", "-json").out())
+                .contains(
+                        "{\"from\":\"b-11\",\"to\":\"a-0\",\"round_trip_milliseconds\":0.400}",
+                        "\"to\":\"a-1\",\"round_trip_milliseconds\":null");
+        assertThat(skep.type("doctor", "-no-ports", "-no-latency").out()).doesNotContain("Latency", "round trip");
     }
 
     @Test

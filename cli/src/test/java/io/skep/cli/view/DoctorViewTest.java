@@ -34,6 +34,7 @@ class DoctorViewTest {
             List.of(
                     new PortProbeResult("a", "b", GOSSIP, PortProbeResult.PortState.BLOCKED),
                     new PortProbeResult("b", "a", GOSSIP, PortProbeResult.PortState.OPEN)),
+            List.of(),
             List.of(new Finding(true, "port", "b", "7946/udp is not reached from a", "Open it")),
             List.of());
 
@@ -54,7 +55,7 @@ class DoctorViewTest {
 
     @Test
     void reports_that_no_problems_were_found() {
-        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of()).text())
+        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of(), List.of()).text())
                 .endsWith("No problems found.");
     }
 

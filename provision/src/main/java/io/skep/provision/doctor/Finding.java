@@ -8,7 +8,7 @@ import io.skep.provision.engine.step.EngineProblem;
  * @param fatal true if the problem prevents a swarm from working, false for a warning
  * @param check the name of the check, such as {@code disk}, {@code clock}, {@code engine}, {@code dns} or {@code port}.
  *     The others are {@code storage}, {@code pools}, {@code swarm}, {@code mtu}, {@code kernel}, {@code reach}, {@code
- *     system}, {@code networking}, {@code certificate}, {@code node}, {@code service} and {@code hostname}.
+ *     system}, {@code networking}, {@code certificate}, {@code node}, {@code service}, {@code latency} and {@code hostname}.
  * @param host the display name of the affected host; empty if the finding is not about a single host
  * @param message a description of the problem
  * @param remedy how to fix the problem

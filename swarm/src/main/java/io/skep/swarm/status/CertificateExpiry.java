@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Reads the expiry time of certificates. Has no side effects. */
-final class CertificateExpiry {
+public final class CertificateExpiry {
 
     private CertificateExpiry() {}
 
@@ -25,7 +25,7 @@ final class CertificateExpiry {
         }
     }
 
-    static Optional<Instant> parse(String pem) {
+    public static Optional<Instant> parse(String pem) {
         return parse(pem.getBytes(StandardCharsets.UTF_8));
     }
 }

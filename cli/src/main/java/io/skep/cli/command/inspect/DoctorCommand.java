@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Diagnose hosts, their network, and the swarm.",
-            "Checks ports between hosts, clocks, disks, address pools, MTU, DNS, kernels, engines, nodes and services. Changes nothing. Exits with 1 if it finds an error."
+            "Checks ports and latency between hosts, clocks, disks, address pools, MTU, DNS, kernels, engines, nodes and services. Changes nothing. Exits with 1 if it finds an error."
         },
         footer = {"  skep doctor", "  skep doctor -no-ports -json"})
 public final class DoctorCommand implements Callable<Integer> {
@@ -27,6 +27,9 @@ public final class DoctorCommand implements Callable<Integer> {
             description = "Skip the port checks, which take five seconds, or fifteen if a port is blocked.")
     private boolean noPorts;
 
+    @Option(names = "--no-latency", description = "Skip measuring the latency between hosts.")
+    private boolean noLatency;
+
     @Override
     public Integer call() throws Exception {
         return options.run(session -> session.withTopology((topology, loaded) -> diagnose(session, topology, loaded)));
@@ -34,7 +37,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private ExitCode diagnose(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
-        DoctorRun run = DoctorRun.run(session, topology, loaded, !noPorts);
+        DoctorRun run = DoctorRun.run(session, topology, loaded, !noPorts, !noLatency);
         boolean json = options.output().json();
         session.skep()
                 .context()

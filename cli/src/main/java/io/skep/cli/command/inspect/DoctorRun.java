@@ -19,7 +19,9 @@ import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostChecks;
 import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.HostInspector;
+import io.skep.provision.doctor.HostLatency;
 import io.skep.provision.doctor.HostRequirements;
+import io.skep.provision.doctor.LatencyProbe;
 import io.skep.provision.doctor.PortProbe;
 import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.ProbeEndpoint;
@@ -40,8 +42,13 @@ import java.util.stream.Collectors;
 /** The result of one {@code skep doctor} run. Hosts that do not exist yet are skipped. */
 record DoctorRun(DoctorView view, Map<String, String> displayNames) {
 
-    /** Inspects every existing host, then probes the ports between the hosts if requested. */
-    static DoctorRun run(CommandSession session, Topology topology, LoadedTopology loaded, boolean probePorts)
+    /** Inspects every existing host, then probes the ports and the latency between the hosts if requested. */
+    static DoctorRun run(
+            CommandSession session,
+            Topology topology,
+            LoadedTopology loaded,
+            boolean probePorts,
+            boolean measureLatency)
             throws InterruptedException {
         RefreshedHosts hosts = RefreshedHosts.refresh(session, topology, loaded);
         ReadContext context = hosts.context();
@@ -108,7 +115,10 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
                         endpoints, requiredPorts, UUID.randomUUID().toString().substring(0, 8))
                 : List.of();
         probes.forEach(probe -> probe.finding().ifPresent(findings::add));
-        return new DoctorRun(new DoctorView(inspections, requiredPorts, probes, findings, legacy), displayNames);
+        List<HostLatency> latencies = measureLatency ? LatencyProbe.measure(endpoints) : List.of();
+        findings.addAll(HostLatency.findings(latencies));
+        return new DoctorRun(
+                new DoctorView(inspections, requiredPorts, probes, latencies, findings, legacy), displayNames);
     }
 
     boolean isHealthy() {

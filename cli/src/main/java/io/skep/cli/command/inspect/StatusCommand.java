@@ -1,6 +1,7 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.context.SkepCommand;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -9,11 +10,15 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.LegacySwarmView;
 import io.skep.cli.view.StatusJson;
+import io.skep.cli.view.StatusMetrics;
 import io.skep.cli.view.StatusView;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
+import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -29,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
  * Shows the health of hosts, nodes and services, with quorum, address usage, certificates and drift. Takes no lock and
@@ -40,7 +46,7 @@ import picocli.CommandLine.Mixin;
             "Show the health of hosts, nodes and services.",
             "Also shows manager fault tolerance, IP address usage, certificate expiry and drift. Takes no lock and changes nothing."
         },
-        footer = "  skep status")
+        footer = {"  skep status", "  skep status -prometheus"})
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final SessionOptions options = new SessionOptions();
@@ -48,28 +54,45 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final WorkspaceOptions workspaces = new WorkspaceOptions();
 
+    @Option(
+            names = "--prometheus",
+            description = "Print metrics in Prometheus's text format. Exits with 0 even if no manager responds.")
+    private boolean prometheus;
+
     @Override
     public Integer call() throws Exception {
-        return workspaces.run(
-                options,
-                WorkspaceOptions.Use.EXISTING,
-                false,
-                session -> session.withTopology((_, loaded) -> showStatus(session, loaded)));
+        if (prometheus && options.output().json()) {
+            throw new UserError("Use either -prometheus or -json.");
+        }
+        if (prometheus && workspaces.isSet()) {
+            throw new UserError(
+                    "-prometheus describes one workspace. Run the command for each, with SKEP_WORKSPACE=NAME.");
+        }
+        CommandSession.SessionAction action =
+                session -> session.withTopology((topology, loaded) -> showStatus(session, topology, loaded));
+        return prometheus
+                ? options.runReportingToStandardError(action)
+                : workspaces.run(options, WorkspaceOptions.Use.EXISTING, false, action);
     }
 
-    private ExitCode showStatus(CommandSession session, LoadedTopology loaded) throws InterruptedException {
+    private ExitCode showStatus(CommandSession session, Topology topology, LoadedTopology loaded)
+            throws InterruptedException {
         Optional<State> state = session.store().load();
         if (state.isEmpty() || state.get().resources().isEmpty()) {
             print(
-                    options.output().json()
-                            ? JsonWriter.toJson(StatusJson.empty())
-                            : "No resources are in the state. Run `"
-                                    + session.skep().invocation() + " apply` to create the topology's resources.");
+                    prometheus
+                            ? metrics(topology, state).render()
+                            : options.output().json()
+                                    ? JsonWriter.toJson(StatusJson.empty())
+                                    : "No resources are in the state. Run `"
+                                            + session.skep().invocation()
+                                            + " apply` to create the topology's resources.");
             return ExitCode.SUCCESS;
         }
-        RefreshResult refresh = new RefreshOperation(session.operationContext(
-                        loaded.resolver(), session.reporter().display()))
-                .run(state.get());
+        // A scheduled run should be silent unless something is wrong.
+        EventListener progress = prometheus ? _ -> {} : session.reporter().display();
+        RefreshResult refresh =
+                new RefreshOperation(session.operationContext(loaded.resolver(), progress)).run(state.get());
         Optional<SwarmStatus> swarm = Optional.empty();
         Optional<String> swarmError = Optional.empty();
         List<LegacyStatus> legacy;
@@ -88,12 +111,28 @@ public final class StatusCommand implements Callable<Integer> {
         Instant now = session.skep().context().clock().now();
         StatusView status = new StatusView(state.get(), refresh, now, networking);
         String text = status.render(swarm, swarmError, new LegacySwarmView(legacy));
+        if (prometheus) {
+            StatusMetrics metrics = metrics(topology, state).withResources(refresh, status);
+            swarm.ifPresent(metrics::withSwarm);
+            swarmError.ifPresent(_ -> metrics.withUnresponsiveSwarm());
+            print(metrics.render());
+            return ExitCode.SUCCESS;
+        }
         print(
                 options.output().json()
                         ? JsonWriter.toJson(
                                 StatusJson.of(state.get(), refresh, swarm, swarmError, legacy, status.problems()))
                         : text);
         return swarmError.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
+    }
+
+    private StatusMetrics metrics(Topology topology, Optional<State> state) {
+        SkepCommand skep = options.skep();
+        return new StatusMetrics(
+                topology.name(),
+                skep.workspace().name(),
+                state,
+                skep.context().clock().now());
     }
 
     /** Returns the hosts whose engine is running. Querying a stopped engine would start it. */

@@ -53,6 +53,7 @@ public final class StateMigrateCommand implements Callable<Integer> {
                         + ". Nothing was migrated. To overwrite it with"
                         + " the local state, use `skep state pull` and `skep state push`.");
             }
+            source.history().copyTo(destination.history()).forEach(warning -> options.print("Warning: " + warning));
             State moved = destination.supersede(state);
             options.print("Migrated the state to " + destination.location() + ", with "
                     + moved.resources().size() + " resources and serial " + moved.serial()

@@ -37,7 +37,7 @@ public final class StateRekeyCommand implements Callable<Integer> {
         try (StateLock _ = options.lock().acquire(store, "state rekey")) {
             State state = store.load().orElseThrow(StateUpdate::noStateError);
             State written = store.replace(state, state);
-            store.reencrypt();
+            store.reencrypt().forEach(warning -> options.print("Warning: " + warning));
             options.print(
                     backend.encryption().isEnabled()
                             ? "The state and its generations are now encrypted with the current key. The serial is "

@@ -32,6 +32,7 @@ import io.skep.plans.apply.Pace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -154,7 +155,10 @@ record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoin
             B settings, InstantiatingHttpJsonChannelProvider.Builder transport) {
         endpoint.ifPresent(settings::setEndpoint);
         return settings.setCredentialsProvider(credentials)
-                .setTransportChannelProvider(transport.setExecutor(EXECUTOR).build());
+                .setTransportChannelProvider(transport
+                        .setExecutor(EXECUTOR)
+                        .setInterceptorProvider(() -> List.of(GoogleCallLog.forEndpoint(endpoint)))
+                        .build());
     }
 
     @SuppressWarnings("NullAway") // The SDK expects a function that returns Void.

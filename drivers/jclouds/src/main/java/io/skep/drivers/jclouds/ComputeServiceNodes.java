@@ -19,7 +19,6 @@ import org.jclouds.compute.domain.NodeMetadata;
 import org.jclouds.compute.domain.Template;
 import org.jclouds.compute.options.TemplateOptions;
 import org.jclouds.concurrent.config.ExecutorServiceModule;
-import org.jclouds.logging.jdk.config.JDKLoggingModule;
 
 /** Implements {@link NodeService} with jclouds' provider-independent {@link ComputeService}. */
 record ComputeServiceNodes(
@@ -43,7 +42,7 @@ record ComputeServiceNodes(
         ContextBuilder builder = ContextBuilder.newBuilder(provider.id())
                 .credentials(provider.identity(environment), provider.credential(environment))
                 .modules(List.of(
-                        new JDKLoggingModule(),
+                        new JcloudsCallLog(),
                         JcloudsRetryHandler.module(pacing),
                         // Requests stay on the calling thread, which reports their waits and can be interrupted.
                         new ExecutorServiceModule(MoreExecutors.newDirectExecutorService())))

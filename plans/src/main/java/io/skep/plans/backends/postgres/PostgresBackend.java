@@ -65,7 +65,7 @@ public final class PostgresBackend implements RemoteBackend {
 
     @Override
     public SortedSet<String> list(String prefix) throws IOException {
-        return session.execute(connection -> {
+        return session.execute("LIST " + prefix + "*", connection -> {
             String sql = "SELECT name FROM " + table + " WHERE state = ? AND starts_with(name, ?)";
             try (PreparedStatement statement = prepare(connection, sql, prefix);
                     ResultSet rows = statement.executeQuery()) {
@@ -89,7 +89,7 @@ public final class PostgresBackend implements RemoteBackend {
 
     @Override
     public void remove(Collection<String> names) throws IOException {
-        session.execute(connection -> {
+        session.execute("DELETE " + String.join(" ", names), connection -> {
             try (PreparedStatement statement =
                     connection.prepareStatement("DELETE FROM " + table + " WHERE state = ? AND name = ANY (?)")) {
                 statement.setString(1, settings.state());
@@ -102,7 +102,7 @@ public final class PostgresBackend implements RemoteBackend {
     @Override
     public Optional<Backend.ProcessLock> tryProcessLock(String name) throws IOException {
         PostgresSession lockSession = newSession();
-        boolean locked = lockSession.execute(connection -> {
+        boolean locked = lockSession.execute("LOCK " + name, connection -> {
             String sql = "SELECT pg_try_advisory_lock(hashtextextended(?, 0))";
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.setString(1, settings.schema() + "/" + settings.state() + "/" + name);
@@ -124,7 +124,7 @@ public final class PostgresBackend implements RemoteBackend {
      */
     private static void unlock(PostgresSession lockSession) {
         try {
-            lockSession.execute(connection -> {
+            lockSession.execute("UNLOCK", connection -> {
                 try (Statement statement = connection.createStatement()) {
                     return statement.execute("SELECT pg_advisory_unlock_all()");
                 }
@@ -141,7 +141,7 @@ public final class PostgresBackend implements RemoteBackend {
     }
 
     private int executeUpdate(String sql, String name, byte[] content) throws IOException {
-        return session.execute(connection -> {
+        return session.execute("INSERT " + name, connection -> {
             try (PreparedStatement statement = prepare(connection, sql, name)) {
                 statement.setBytes(3, content);
                 return statement.executeUpdate();
@@ -150,7 +150,7 @@ public final class PostgresBackend implements RemoteBackend {
     }
 
     private SortedMap<String, byte[]> queryObjects(String sql, String name) throws IOException {
-        return session.execute(connection -> {
+        return session.execute("SELECT " + name, connection -> {
             try (PreparedStatement statement = prepare(connection, sql, name);
                     ResultSet rows = statement.executeQuery()) {
                 SortedMap<String, byte[]> objects = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.skep.plans.backends.postgres;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.log.DebugLog;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,8 +36,19 @@ final class PostgresSession {
     /**
      * Runs the action and returns its result, creating the schema and the table if they are missing. A failure closes
      * the connection.
+     *
+     * @param description the statement's verb and object, for the debug log
      */
-    <T> T execute(SqlAction<T> action) throws IOException {
+    <T> T execute(String description, SqlAction<T> action) throws IOException {
+        try (DebugLog.Call call =
+                DebugLog.start("sql", settings.url().replaceFirst(".*?//([^/?]*).*", "$1"), description)) {
+            T result = run(action);
+            call.ended("ok");
+            return result;
+        }
+    }
+
+    private <T> T run(SqlAction<T> action) throws IOException {
         lock.lock();
         try {
             Connection openConnection = connect();

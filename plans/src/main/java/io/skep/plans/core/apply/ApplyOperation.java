@@ -153,6 +153,7 @@ public final class ApplyOperation {
             StoredJson json,
             DeferredConditions conditions) {
         Journal journal = context.store().openJournal(initial.stored(), plan.topology(), PlanFile.checksum(plan, json));
+        journal.announce(PlannedRunChanges.of(plan));
         JournalWriter writer = new JournalWriter(journal, initial.stored(), plan.topology());
         List<JournalEntry> initialEntries = new ArrayList<>(plan.metadata().stateUpdates());
         initialEntries.addAll(refreshEntries);

@@ -14,6 +14,9 @@ public interface Journal {
     /** Returns the state serial of this apply. */
     long serial();
 
+    /** Tells the history what this run is going to change. A store that keeps no history ignores it. */
+    default void announce(List<RunChange> planned) {}
+
     /** Appends entries in order, in a single write. */
     void append(List<JournalEntry> entries);
 

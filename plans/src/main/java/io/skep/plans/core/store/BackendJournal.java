@@ -2,6 +2,7 @@ package io.skep.plans.core.store;
 
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.State;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,13 +18,16 @@ final class BackendJournal implements Journal {
     private final Backend.Appender appender;
     private final LockFence fence;
     private final Consumer<State> snapshotWriter;
+    private final RunRecorder recorder;
 
     BackendJournal(
             long serial,
             JournalCodec.Writer writer,
             Backend.Appender appender,
             LockFence fence,
-            Consumer<State> snapshotWriter) {
+            Consumer<State> snapshotWriter,
+            RunRecorder recorder) {
+        this.recorder = recorder;
         this.serial = serial;
         this.writer = writer;
         this.appender = appender;
@@ -37,9 +41,15 @@ final class BackendJournal implements Journal {
     }
 
     @Override
+    public synchronized void announce(List<RunChange> planned) {
+        recorder.start(planned);
+    }
+
+    @Override
     public synchronized void append(List<JournalEntry> entries) {
         fence.checkHeld();
         appender.append(writer.encode(entries));
+        recorder.observe(entries);
         fence.checkHeld();
     }
 
@@ -47,6 +57,8 @@ final class BackendJournal implements Journal {
     public synchronized void close(State state) {
         appender.close();
         fence.checkHeld();
+        // Before the snapshot, whose absence makes the next run complete the record.
+        recorder.finish();
         snapshotWriter.accept(state);
         fence.checkHeld();
     }

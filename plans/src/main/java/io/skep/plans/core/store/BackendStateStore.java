@@ -7,6 +7,10 @@ import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunOrigin;
+import io.skep.plans.core.state.RunProgress;
+import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Stores a state in a backend. Each change to the state gets the next serial number. For serial 5, {@code
@@ -33,6 +38,8 @@ public class BackendStateStore implements StateStore {
     private final Pace clock;
     private final int retainedGenerations;
     private final Leases leases;
+    private final RunHistory history;
+    private Optional<Supplier<RunOrigin>> origin = Optional.empty();
     private Optional<HeldLock> heldLock = Optional.empty();
     private List<String> warnings = List.of();
     private Runnable changeListener = () -> {};
@@ -50,6 +57,7 @@ public class BackendStateStore implements StateStore {
         this.clock = clock;
         this.retainedGenerations = Math.max(1, retainedGenerations);
         this.leases = new Leases(backend, codec, clock, lease);
+        this.history = new RunHistory(backend, codec, leases);
     }
 
     @Override
@@ -126,9 +134,15 @@ public class BackendStateStore implements StateStore {
         checkpoint(state);
         long serial = state.serial() + 1;
         Backend.Appender appender = createJournal(serial).orElseThrow(BackendStateStore::concurrentChangeError);
+        JournalEntry.Opened opened = openedEntry(state.lineage(), topology, planChecksum);
         BackendJournal journal = new BackendJournal(
-                serial, codec.journal(state.lineage()).writer(serial), appender, fence(), this::writeSnapshot);
-        journal.append(List.of(openedEntry(state.lineage(), topology, planChecksum)));
+                serial,
+                codec.journal(state.lineage()).writer(serial),
+                appender,
+                fence(),
+                this::writeSnapshot,
+                recorder(serial, opened));
+        journal.append(List.of(opened));
         changeListener.run();
         return keys.map(sharedKeys -> sharedKeys.withKeyUpload(journal, state, fence()))
                 .orElse(journal);
@@ -137,6 +151,7 @@ public class BackendStateStore implements StateStore {
     @Override
     public final State replace(State before, State after) {
         Journal journal = openJournal(before, after.topology(), "");
+        journal.announce(RunChange.between(before, after));
         List<JournalEntry> entries = new ArrayList<>();
         before.resources().keySet().stream()
                 .filter(address -> after.resource(address).isEmpty())
@@ -207,7 +222,17 @@ public class BackendStateStore implements StateStore {
         return codec;
     }
 
-    /** Returns the retained history of the state. */
+    /** Returns the runs that changed the state. */
+    public final RunHistory history() {
+        return history;
+    }
+
+    /** Sets who the history names for this store's runs. The supplier is called only if the state changes. */
+    public final void attributeTo(Supplier<RunOrigin> newOrigin) {
+        origin = Optional.of(newOrigin);
+    }
+
+    /** Returns the retained generations of the state. */
     public final Generations generations() {
         return new Generations(backend, codec);
     }
@@ -220,18 +245,33 @@ public class BackendStateStore implements StateStore {
         fence().checkHeld();
         long serial = Math.max(generations().latestSerial().orElse(-1L) + 1, state.serial() + 1);
         State next = new State(state.lineage(), serial, state.topology(), state.resources(), state.outputs());
+        List<RunChange> changes = changesTo(next);
         keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(next, fence()));
         writeSnapshot(next);
         changeListener.run();
+        JournalEntry.Opened opened = openedEntry(next.lineage(), next.topology(), "");
+        List<JournalEntry> entries = List.of(opened, new JournalEntry.Closed("complete"));
         try (Backend.Appender appender = backend.createAppendable(ObjectName.JOURNAL.of(serial))
                 .orElseThrow(BackendStateStore::concurrentChangeError)) {
-            appender.append(codec.journal(next.lineage())
-                    .writer(serial)
-                    .encode(List.of(
-                            openedEntry(next.lineage(), next.topology(), ""), new JournalEntry.Closed("complete"))));
+            appender.append(codec.journal(next.lineage()).writer(serial).encode(entries));
         }
         fence().checkHeld();
+        history.write(newRun(serial, opened)
+                .withChanges(changes)
+                .withProgress(RunProgress.of(entries), Optional.of(clock.now())));
         return next;
+    }
+
+    /** Returns how a state differs from the stored one. There is nothing to compare with if that is missing or damaged. */
+    private List<RunChange> changesTo(State next) {
+        try {
+            return new StateLoader(backend, codec, Optional::empty)
+                    .load()
+                    .map(stored -> RunChange.between(stored, next))
+                    .orElse(List.of());
+        } catch (UserError damaged) {
+            return List.of();
+        }
     }
 
     /**
@@ -255,11 +295,12 @@ public class BackendStateStore implements StateStore {
     }
 
     /**
-     * Re-encrypts every generation with the current key. The caller must hold the lock.
+     * Re-encrypts every generation and the history with the current key. The caller must hold the lock.
      *
+     * @return a warning for each run of the history that could not be decrypted
      * @throws io.skep.plans.failure.UserError if a generation is damaged
      */
-    public final void reencrypt() {
+    public final List<String> reencrypt() {
         fence().checkHeld();
         SortedSet<String> names = backend.names();
         for (long serial : ObjectName.SNAPSHOT.numbersIn(names)) {
@@ -270,6 +311,7 @@ public class BackendStateStore implements StateStore {
             String name = ObjectName.JOURNAL.of(serial);
             backend.read(name).ifPresent(bytes -> backend.rewrite(name, reencryptJournal(serial, bytes, name)));
         }
+        return history.reencrypt(names);
     }
 
     private byte[] reencryptJournal(long serial, byte[] bytes, String name) {
@@ -290,7 +332,17 @@ public class BackendStateStore implements StateStore {
         return backend.location();
     }
 
-    private JournalEntry openedEntry(String lineage, String topology, String planChecksum) {
+    private RunRecorder recorder(long serial, JournalEntry.Opened opened) {
+        return new RunRecorder(history, clock, newRun(serial, opened));
+    }
+
+    private RunRecord newRun(long serial, JournalEntry.Opened opened) {
+        RunOrigin runOrigin =
+                origin.map(Supplier::get).orElseGet(() -> new RunOrigin(opened.operation(), "", "", "", ""));
+        return RunRecord.begin(serial, runOrigin, heldLock.isPresent(), opened);
+    }
+
+    private JournalEntry.Opened openedEntry(String lineage, String topology, String planChecksum) {
         return new JournalEntry.Opened(
                 lineage,
                 topology,
@@ -313,6 +365,7 @@ public class BackendStateStore implements StateStore {
         SortedSet<String> names = backend.names();
         SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);
         if (snapshots.isEmpty() || snapshots.last() < state.serial()) {
+            history.closeAbandoned(state.serial());
             writeSnapshot(state);
             String journal = ObjectName.JOURNAL.of(state.serial());
             backend.read(journal).ifPresent(bytes -> backend.put(journal, bytes));
@@ -328,6 +381,7 @@ public class BackendStateStore implements StateStore {
 
     private void pruneGenerations() {
         SortedSet<String> names = backend.names();
+        history.prune(names);
         SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);
         if (snapshots.size() <= retainedGenerations) {
             return;

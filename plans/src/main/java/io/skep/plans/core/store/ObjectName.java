@@ -15,6 +15,8 @@ public enum ObjectName {
     SNAPSHOT("state-", ".json"),
     /** The journal of one apply or other state change, numbered by the serial that it produces. */
     JOURNAL("journal-", ".jsonl"),
+    /** The history's record of one run, numbered by the serial that the run produces. Earlier releases ignore it. */
+    RUN("run-", ".json"),
     /** The encrypted bundle of generated keys, numbered by a version that increases with each upload. */
     KEYS("keys-", ".json"),
     /** The record of who acquired the state lock, numbered by its fencing token (see {@link Leases}). */

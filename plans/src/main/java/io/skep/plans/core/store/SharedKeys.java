@@ -7,6 +7,7 @@ import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
@@ -99,6 +100,11 @@ public final class SharedKeys {
             @Override
             public long serial() {
                 return journal.serial();
+            }
+
+            @Override
+            public void announce(List<RunChange> planned) {
+                journal.announce(planned);
             }
 
             @Override

@@ -8,6 +8,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.LockRecord;
+import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,9 @@ public final class StateCodec {
     private static final List<FormatMigration> MIGRATIONS = List.of(FormatMigration.SAME_CONTENT);
     private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument(
             "state", MIGRATIONS, "Nothing was changed. Run `skep recover` to continue with what is still readable.");
+
+    private static final ChecksummedDocument RUN_DOCUMENT =
+            new ChecksummedDocument("run", List.of(), "The state is not affected.");
 
     private final ResourceTypes types;
     private final StateEncryption encryption;
@@ -67,6 +71,30 @@ public final class StateCodec {
     /** Returns the codec for the journals of a lineage. */
     public JournalCodec journal(String lineage) {
         return new JournalCodec(json(lineage), encryption, lineage);
+    }
+
+    byte[] encodeRun(RunRecord run) {
+        return encryptRun(run.serial(), RUN_DOCUMENT.write(run, json("")));
+    }
+
+    /**
+     * Parses the record of a run.
+     *
+     * @throws UserError naming the record, if it is damaged, has a newer format or cannot be decrypted
+     */
+    RunRecord decodeRun(byte[] bytes, String name) {
+        return RUN_DOCUMENT.read(
+                encryption.decrypt(RUN_DOCUMENT.contentKey(), bytes, name), name, RunRecord.class, json(""));
+    }
+
+    /** Encrypts the record of a run with the current key, whatever its format is. */
+    byte[] reencryptRun(long serial, byte[] bytes, String name) {
+        return encryptRun(serial, encryption.decrypt(RUN_DOCUMENT.contentKey(), bytes, name));
+    }
+
+    /** The context has no lineage, because the history continues when a state of another lineage is pushed. */
+    private byte[] encryptRun(long serial, byte[] document) {
+        return encryption.encrypt(new EncryptionContext(RUN_DOCUMENT.contentKey(), "", serial), document);
     }
 
     /** Serializes a lock record. */

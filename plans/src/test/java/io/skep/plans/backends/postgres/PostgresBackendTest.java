@@ -7,8 +7,12 @@ import io.skep.plans.backends.remote.FaultInjectingProxy;
 import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.log.DebugLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +105,26 @@ class PostgresBackendTest extends RemoteBackendContract {
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("PGPASSWORD")
                 .hasMessageNotContaining("CANARY");
+    }
+
+    @Test
+    void logs_each_statement_without_its_content_or_the_password() throws Exception {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        String peer = "127.0.0.1:" + server.port();
+        DebugLog.setSink(
+                entry -> lines.add(entry.kind() + " " + entry.peer() + " " + entry.outcome() + ": " + entry.request()));
+        try {
+            newClient().create("logged.json", "CANARY".getBytes(StandardCharsets.UTF_8));
+            PostgresBackend wrongPassword =
+                    new PostgresBackend(settings(server.port()), Map.of("PGUSER", "bee", "PGPASSWORD", "CANARY"));
+            assertThatThrownBy(() -> wrongPassword.read("logged.json")).isInstanceOf(UserError.class);
+        } finally {
+            DebugLog.setSink(null);
+        }
+
+        assertThat(lines)
+                .contains("sql " + peer + " ok: INSERT logged.json", "sql " + peer + " failed: SELECT logged.json")
+                .noneMatch(line -> line.contains("CANARY"));
     }
 
     @Test

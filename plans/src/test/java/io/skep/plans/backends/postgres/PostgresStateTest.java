@@ -102,7 +102,7 @@ class PostgresStateTest extends StateStoreContract {
         PostgresSession admin = new PostgresSession(
                 settings,
                 PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
-        admin.execute(connection -> {
+        admin.execute("CREATE USER", connection -> {
             try (Statement statement = connection.createStatement()) {
                 return statement.execute("CREATE USER limited PASSWORD 'fixture' CONNECTION LIMIT 0;"
                         + " CREATE USER expired PASSWORD 'fixture' VALID UNTIL '2000-01-01'");
@@ -127,7 +127,7 @@ class PostgresStateTest extends StateStoreContract {
         PostgresSession admin = new PostgresSession(
                 settings,
                 PostgresSettings.connectionProperties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
-        admin.execute(connection -> {
+        admin.execute("CREATE USER", connection -> {
             try (Statement statement = connection.createStatement()) {
                 return statement.execute(
                         "CREATE USER deploy PASSWORD 'fixture'; CREATE SCHEMA prepared AUTHORIZATION deploy");

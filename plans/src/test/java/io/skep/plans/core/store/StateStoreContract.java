@@ -13,6 +13,8 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Intent;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.failure.StateLockedException;
@@ -100,6 +102,28 @@ public abstract class StateStoreContract {
 
         assertThat(next.serial()).isEqualTo(2);
         assertThat(currentState().resources()).isEqualTo(afterCrash.resources());
+    }
+
+    @Test
+    void the_history_shows_a_run_while_it_holds_the_lock_and_after_it_was_abandoned() throws InterruptedException {
+        BackendStateStore store = store();
+        RunChange create = RunChange.of(RunChange.Action.CREATE, HOST, "");
+        try (StateLock _ = store.lock("apply", Duration.ZERO)) {
+            Journal journal = store.openJournal(store.create("shop", "lineage"), "shop", "plan");
+            journal.announce(List.of(create));
+            journal.append(List.of(BEGUN));
+            assertThat(store().history().newest(5).runs())
+                    .extracting(RunRecord::outcome)
+                    .containsExactly(RunRecord.Outcome.RUNNING);
+        }
+        store().replace(currentState(), currentState());
+        backend().remove(ObjectName.JOURNAL.of(1));
+
+        List<RunRecord> runs = store().history().newest(5).runs();
+        assertThat(runs)
+                .extracting(RunRecord::outcome)
+                .containsExactly(RunRecord.Outcome.SUCCEEDED, RunRecord.Outcome.KILLED);
+        assertThat(runs.getLast().changes()).containsExactly(create.withProgress(RunChange.Progress.STARTED));
     }
 
     @Test

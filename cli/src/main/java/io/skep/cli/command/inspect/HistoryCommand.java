@@ -1,0 +1,79 @@
+package io.skep.cli.command.inspect;
+
+import io.skep.cli.context.BackendConfig;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.VariableOptions;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.HistoryJson;
+import io.skep.cli.view.HistoryView;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.store.RunHistory;
+import io.skep.plans.failure.UserError;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Lists the runs that changed the state or the cluster, or shows one of them. */
+@Command(
+        name = "history",
+        description = {
+            "Show who changed what, when, and how it ended.",
+            "Lists the runs that changed this workspace's state or cluster, newest first. Takes no lock and contacts no host."
+        },
+        footer = {"  skep history", "  skep history 12", "  skep history -limit=0 -json"})
+public final class HistoryCommand implements Callable<Integer> {
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Mixin
+    private final VariableOptions variables = new VariableOptions();
+
+    @Parameters(paramLabel = "RUN", arity = "0..1", description = "The number of a run to show in full.")
+    private @Nullable Long serial;
+
+    @Option(names = "--limit", paramLabel = "N", description = "List at most N runs, or all with 0. Default: 20.")
+    private int limit = 20;
+
+    @Option(names = "--json", description = "Print one JSON document, with the changes of each run.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (limit < 0) {
+            throw new UserError("Invalid value -limit=" + limit + ": expected a number of runs, or 0 for all.");
+        }
+        SkepCommand skep = SkepCommand.of(spec);
+        RunHistory history = BackendConfig.current(skep, variables.inputs(skep.directory()))
+                .store()
+                .history();
+        RunHistory.Listing listing =
+                serial == null ? history.newest(limit == 0 ? Integer.MAX_VALUE : limit) : history.find(serial);
+        if (listing.runs().isEmpty() && !listing.warnings().isEmpty()) {
+            throw new UserError(listing.warnings().getFirst());
+        } else if (listing.runs().isEmpty() && serial != null) {
+            throw new UserError("Run " + serial + " is not in the history. Run `" + skep.invocation()
+                    + " history -limit=0` to list the runs that are.");
+        }
+        listing.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));
+        List<JournalEntry.Failed> failures = serial == null ? List.of() : history.failures(serial);
+        String text;
+        if (json) {
+            text = HistoryJson.render(skep.workspace().name(), listing, failures);
+        } else {
+            HistoryView view = new HistoryView(skep.context().clock().now(), skep.invocation());
+            text = serial == null
+                    ? view.list(listing)
+                    : view.show(listing.runs().getFirst(), failures);
+        }
+        skep.context().out().println(text);
+        return ExitCode.SUCCESS.number();
+    }
+}

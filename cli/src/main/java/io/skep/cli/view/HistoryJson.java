@@ -1,0 +1,87 @@
+package io.skep.cli.view;
+
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunOrigin;
+import io.skep.plans.core.state.RunRecord;
+import io.skep.plans.core.store.RunHistory;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the JSON document of {@code skep history -json}. {@code format_version} increases with every incompatible change. */
+public final class HistoryJson {
+
+    private static final String FORMAT_VERSION = "1.0";
+
+    private HistoryJson() {}
+
+    /**
+     * Returns the document.
+     *
+     * @param failures the failed steps, if the listing is of a single run
+     */
+    public static String render(String workspace, RunHistory.Listing listing, List<JournalEntry.Failed> failures) {
+        return JsonWriter.toJson(JsonWriter.object()
+                .with("format_version", FORMAT_VERSION)
+                .with("workspace", workspace)
+                .with(
+                        "runs",
+                        listing.runs().stream()
+                                .map(run -> runJson(run, failures))
+                                .toList())
+                .with("older_runs", listing.older()));
+    }
+
+    private static JsonWriter.Fields runJson(RunRecord run, List<JournalEntry.Failed> failures) {
+        RunOrigin origin = run.origin();
+        return JsonWriter.object()
+                .with("serial", run.serial())
+                .with("command", origin.command())
+                .with("result", name(run.outcome()))
+                .with("user", orNull(origin.user()))
+                .with("machine", orNull(origin.machine()))
+                .with("job", orNull(origin.job()))
+                .with("version", orNull(origin.version()))
+                .with("started", format(run.started()))
+                .with("ended", run.ended().map(HistoryJson::format).orElse(null))
+                .with(
+                        "changes",
+                        run.changes().stream().map(HistoryJson::changeJson).toList())
+                .with("omitted_changes", run.omittedChanges())
+                .withIf(
+                        !failures.isEmpty(),
+                        "errors",
+                        failures.stream()
+                                .map(failure -> JsonWriter.object()
+                                        .with("address", failure.address().toString())
+                                        .with("message", failure.error()))
+                                .toList());
+    }
+
+    private static JsonWriter.Fields changeJson(RunChange change) {
+        return JsonWriter.object()
+                .with("action", name(change.action()))
+                .with("address", change.address().toString())
+                .with("result", name(change.progress()))
+                .with("attributes", change.attributes())
+                .withIf(change.action() == RunChange.Action.MOVE, "previous_address", change.detail())
+                .withIf(change.action() == RunChange.Action.STEP, "title", change.detail());
+    }
+
+    /** Whole seconds, because jq's {@code fromdate} reads nothing else. */
+    private static String format(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static @Nullable String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,115 @@
+# Run with: promtool test rules alerts-test.yml
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - { series: 'skep_swarm_up{topology="shop"}', values: 1x9 0x120 }
+      - { series: 'skep_swarm_up{topology="fine"}', values: 1x130 }
+    alert_rule_test:
+      - { alertname: SkepSwarmDown, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepSwarmDown
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: critical, topology: shop }
+            exp_annotations:
+              summary: No manager of shop responds, or the swarm has lost quorum.
+              description: Run skep doctor.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_swarm_quorum_margin{topology="shop"}', values: 1x9 0x120 }
+      - { series: 'skep_swarm_managers{topology="shop"}', values: 3x130 }
+      - { series: 'skep_swarm_quorum_margin{topology="single"}', values: 0x130 }
+      - { series: 'skep_swarm_managers{topology="single"}', values: 1x130 }
+    alert_rule_test:
+      - { alertname: SkepQuorumAtRisk, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepQuorumAtRisk
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: critical, topology: shop }
+            exp_annotations:
+              summary: shop loses quorum if one more manager fails.
+              description: Run skep status.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_node_ready{node="alpha",role="worker"}', values: 1x9 0x120 }
+    alert_rule_test:
+      - { alertname: SkepNodeDown, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepNodeDown
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, node: alpha, role: worker }
+            exp_annotations:
+              summary: The worker alpha is down.
+              description: Run skep doctor.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_service_tasks_running{service="web",mode="replicated"}', values: 3x9 2x120 }
+      - { series: 'skep_service_tasks_desired{service="web",mode="replicated"}', values: 3x130 }
+      - { series: 'skep_service_tasks_running{service="import",mode="replicated-job"}', values: 0x130 }
+      - { series: 'skep_service_tasks_desired{service="import",mode="replicated-job"}', values: 1x130 }
+    alert_rule_test:
+      - { alertname: SkepReplicasMissing, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepReplicasMissing
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, service: web, mode: replicated }
+            exp_annotations:
+              summary: Service web is missing tasks.
+              description: Run skep ps web.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_resources_drifted{topology="shop"}', values: 0x9 2x120 }
+    alert_rule_test:
+      - { alertname: SkepDrift, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepDrift
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, topology: shop }
+            exp_annotations:
+              summary: shop was changed outside of skep.
+              description: Run skep plan.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_certificate_expiry_timestamp_seconds{name="engine.alpha"}', values: 1210200x130 }
+      - { series: 'skep_certificate_expiry_timestamp_seconds{name="engine.bravo"}', values: 7776000x130 }
+    alert_rule_test:
+      - { alertname: SkepCertificateExpiring, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepCertificateExpiring
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, name: engine.alpha }
+            exp_annotations:
+              summary: The certificate of engine.alpha expires in less than 14 days.
+              description: Run skep status.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_topology_expiry_timestamp_seconds{topology="shop"}', values: 600x130 }
+    alert_rule_test:
+      - { alertname: SkepTopologyExpired, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepTopologyExpired
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, topology: shop }
+            exp_annotations:
+              summary: shop has expired, but still exists.
+              description: Run skep destroy -expired.
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_status_timestamp_seconds{topology="shop"}', values: 0x130 }
+      - { series: 'skep_status_timestamp_seconds{topology="fine"}', values: 0+60x130 }
+    alert_rule_test:
+      - { alertname: SkepMetricsStale, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepMetricsStale
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, topology: shop }
+            exp_annotations:
+              summary: The metrics of shop are out of date.
+              description: Check the job that runs skep status -prometheus.

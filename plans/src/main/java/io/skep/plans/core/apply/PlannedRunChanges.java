@@ -1,0 +1,59 @@
+package io.skep.plans.core.apply;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.RunChange;
+import io.skep.plans.core.state.RunChange.Action;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reduces a plan to what the history keeps of it: actions, addresses and the names of attributes. */
+final class PlannedRunChanges {
+
+    private PlannedRunChanges() {}
+
+    static List<RunChange> of(Plan plan) {
+        List<RunChange> changes = new ArrayList<>();
+        plan.metadata().moves().forEach((to, from) -> changes.add(RunChange.of(Action.MOVE, to, from.toString())));
+        plan.metadata().imports().keySet().forEach(address -> changes.add(RunChange.of(Action.IMPORT, address, "")));
+        for (JournalEntry update : plan.metadata().stateUpdates()) {
+            if (update instanceof JournalEntry.Gone(Address address)) {
+                changes.add(RunChange.of(Action.FORGET, address, ""));
+            } else if (update instanceof JournalEntry.Settled(ResourceState resource)
+                    && !plan.metadata().imports().containsKey(resource.address())) {
+                changes.add(RunChange.of(Action.REFRESH, resource.address(), ""));
+            }
+        }
+        for (Change change : plan.changes()) {
+            switch (change) {
+                case Change.NoOp _ -> {}
+                case Change.Create _ -> changes.add(of(Action.CREATE, change, List.of()));
+                case Change.Update update -> changes.add(of(Action.UPDATE, change, update.differences()));
+                case Change.Replace replace -> changes.add(of(Action.REPLACE, change, replace.differences()));
+                case Change.Delete _ -> changes.add(of(Action.DELETE, change, List.of()));
+                case Change.Forget _ -> changes.add(of(Action.FORGET, change, List.of()));
+            }
+        }
+        // The plan of an operation has only steps.
+        if (plan.changes().isEmpty()) {
+            plan.steps().stream()
+                    .map(PlannedStep::step)
+                    .forEach(step -> changes.add(RunChange.of(Action.STEP, step.address(), step.title())));
+        }
+        return changes;
+    }
+
+    private static RunChange of(Action action, Change change, List<Difference> differences) {
+        // The key of a map or a set is the user's data, so a path ends before its first one.
+        List<String> attributes = differences.stream()
+                .map(difference -> difference.path().split("\\[", 2)[0])
+                .distinct()
+                .toList();
+        return new RunChange(action, change.address(), attributes, "", RunChange.Progress.NOT_STARTED);
+    }
+}

@@ -1,0 +1,96 @@
+package io.skep.plans.core.state;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One change of a run, as the history stores it. It names what changed, and never holds a value.
+ *
+ * @param attributes the names of the attributes that an update or a replacement changes
+ * @param detail the former address of a moved resource or the title of a step, and otherwise empty
+ */
+public record RunChange(Action action, Address address, List<String> attributes, String detail, Progress progress) {
+
+    /** What a run does to a resource. */
+    public enum Action {
+        @JsonProperty("create")
+        CREATE,
+        @JsonProperty("update")
+        UPDATE,
+        @JsonProperty("replace")
+        REPLACE,
+        @JsonProperty("delete")
+        DELETE,
+        @JsonProperty("forget")
+        FORGET,
+        @JsonProperty("import")
+        IMPORT,
+        @JsonProperty("move")
+        MOVE,
+        /** Changes only what the state says about the resource. */
+        @JsonProperty("refresh")
+        REFRESH,
+        /** One step of an operation, such as a drain. */
+        @JsonProperty("step")
+        STEP
+    }
+
+    /** How far a change got. */
+    public enum Progress {
+        @JsonProperty("not_started")
+        NOT_STARTED,
+        /** It began, and may or may not have taken effect. */
+        @JsonProperty("started")
+        STARTED,
+        @JsonProperty("failed")
+        FAILED,
+        @JsonProperty("done")
+        DONE
+    }
+
+    public RunChange {
+        attributes = List.copyOf(attributes);
+    }
+
+    /** Returns a change that has not started. */
+    public static RunChange of(Action action, Address address, String detail) {
+        return new RunChange(action, address, List.of(), detail, Progress.NOT_STARTED);
+    }
+
+    public RunChange withProgress(Progress newProgress) {
+        return new RunChange(action, address, attributes, detail, newProgress);
+    }
+
+    /** Returns the changes of a command that replaces one state with another, such as {@code state mv}. */
+    public static List<RunChange> between(State before, State after) {
+        List<ResourceState> removed = new ArrayList<>(before.resources().values());
+        removed.removeIf(resource -> after.resource(resource.address()).isPresent());
+        List<RunChange> changes = new ArrayList<>();
+        for (ResourceState resource : after.resources().values()) {
+            Optional<ResourceState> prior = before.resource(resource.address());
+            if (prior.isEmpty()) {
+                Optional<ResourceState> source = removed.stream()
+                        .filter(other -> isSame(other, resource))
+                        .findFirst();
+                source.ifPresent(removed::remove);
+                changes.add(source.map(from -> of(
+                                Action.MOVE, resource.address(), from.address().toString()))
+                        .orElseGet(() -> of(Action.IMPORT, resource.address(), "")));
+            } else if (!isSame(prior.get(), resource)) {
+                changes.add(of(Action.REFRESH, resource.address(), ""));
+            }
+        }
+        removed.forEach(resource -> changes.add(of(Action.FORGET, resource.address(), "")));
+        return changes;
+    }
+
+    private static boolean isSame(ResourceState first, ResourceState second) {
+        return first.address().kind().equals(second.address().kind())
+                && first.spec().equals(second.spec())
+                && first.outputs().equals(second.outputs());
+    }
+}

@@ -1,0 +1,81 @@
+package io.skep.plans.core.state;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The history's entry for one run of a command that changed the state or the cluster.
+ *
+ * @param serial the serial of the state that the run wrote
+ * @param locked whether the run held the state lock
+ * @param ended empty if the run did not record its end
+ * @param omittedChanges the number of changes beyond {@link #MAX_CHANGES}
+ */
+public record RunRecord(
+        long serial,
+        RunOrigin origin,
+        long pid,
+        boolean locked,
+        Instant started,
+        Optional<Instant> ended,
+        Outcome outcome,
+        List<RunChange> changes,
+        int omittedChanges) {
+
+    /** Bounds the size of a record. A new swarm of 500 hosts has about 1,500 changes. */
+    public static final int MAX_CHANGES = 2000;
+
+    /** How a run ended. */
+    public enum Outcome {
+        @JsonProperty("running")
+        RUNNING,
+        @JsonProperty("succeeded")
+        SUCCEEDED,
+        @JsonProperty("failed")
+        FAILED,
+        /** The user stopped it, and it ended in an orderly way. */
+        @JsonProperty("interrupted")
+        INTERRUPTED,
+        /** It ended without recording a result. */
+        @JsonProperty("killed")
+        KILLED,
+        /** It has not recorded a result, and took no lock that would show whether it is still running. */
+        @JsonProperty("unknown")
+        UNKNOWN
+    }
+
+    public RunRecord {
+        omittedChanges += Math.max(0, changes.size() - MAX_CHANGES);
+        changes = List.copyOf(changes.subList(0, Math.min(changes.size(), MAX_CHANGES)));
+    }
+
+    /** Returns the record of a run that has just opened its journal. */
+    public static RunRecord begin(long serial, RunOrigin origin, boolean locked, JournalEntry.Opened opened) {
+        return new RunRecord(
+                serial, origin, opened.pid(), locked, opened.at(), Optional.empty(), Outcome.RUNNING, List.of(), 0);
+    }
+
+    public RunRecord withChanges(List<RunChange> planned) {
+        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, planned, 0);
+    }
+
+    public RunRecord withOutcome(Outcome newOutcome) {
+        return new RunRecord(serial, origin, pid, locked, started, ended, newOutcome, changes, omittedChanges);
+    }
+
+    /** Returns a copy with the outcome and the progress that the run's journal shows. */
+    public RunRecord withProgress(RunProgress progress, Optional<Instant> end) {
+        return new RunRecord(
+                serial,
+                origin,
+                pid,
+                locked,
+                started,
+                end,
+                progress.outcome(),
+                progress.applyTo(changes),
+                omittedChanges);
+    }
+}
