@@ -9,6 +9,7 @@ import io.skep.plans.hcl.syntax.Label;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.hcl.syntax.ObjectConstructor;
 import io.skep.plans.hcl.syntax.ObjectEntry;
+import io.skep.plans.hcl.syntax.TemplateWrap;
 import io.skep.plans.hcl.syntax.TupleConstructor;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
@@ -34,15 +35,18 @@ public final class ObjectToBody {
 
     /** Returns the body with every attribute that names a block type converted to blocks, at any depth. */
     public static Body convert(Body body, BlockShapes shapes, Diagnostics diagnostics) {
-        return new ObjectToBody(diagnostics).convertBody(body.attributes(), shapes, body.range());
+        return new ObjectToBody(diagnostics).convertBody(body.attributes(), shapes, body.range(), false);
     }
 
-    private Body convertBody(List<AttributeSyntax> entries, BlockShapes shapes, SourceRange range) {
+    private Body convertBody(List<AttributeSyntax> entries, BlockShapes shapes, SourceRange range, boolean nested) {
         List<AttributeSyntax> attributes = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
         Map<String, SourceRange> nameRanges = new HashMap<>();
         for (AttributeSyntax attribute : entries) {
-            Optional<BlockShape> shape = shapes.shape(attribute.name());
+            // An expression in place of a nested block's label computes the block, as driver = ... does in HCL.
+            boolean computed = nested && attribute.expression() instanceof TemplateWrap;
+            Optional<BlockShape> shape =
+                    shapes.shape(attribute.name()).filter(block -> !computed || block.labels() == 0);
             if (shape.isPresent()) {
                 collectBlocks(attribute, List.of(), shape.get(), attribute.expression(), attribute.range(), blocks);
             } else if (!attribute.name().equals(COMMENT_KEY)) {
@@ -89,7 +93,7 @@ public final class ObjectToBody {
             case ObjectConstructor object -> {
                 BlockShapes nestedShapes = shape.nestedShapes()
                         .apply(labels.stream().map(Label::text).toList());
-                Body body = convertBody(toAttributes(object), nestedShapes, object.range());
+                Body body = convertBody(toAttributes(object), nestedShapes, object.range(), true);
                 SourceRange header = labels.isEmpty()
                         ? blockEntry.nameRange()
                         : labels.getLast().range();

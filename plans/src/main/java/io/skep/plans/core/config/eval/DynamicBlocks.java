@@ -11,7 +11,6 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Label;
 import io.skep.plans.hcl.syntax.Parentheses;
 import io.skep.plans.hcl.syntax.TupleConstructor;
-import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -134,8 +133,9 @@ final class DynamicBlocks {
         if (attribute.isEmpty()) {
             return fallback;
         }
-        if (attribute.get().expression() instanceof Variable variable) {
-            return variable.name();
+        Optional<String> name = Keywords.of(attribute.get().expression());
+        if (name.isPresent()) {
+            return name.get();
         }
         reportError(
                 "Invalid iterator",

@@ -11,7 +11,6 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.TupleConstructor;
-import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.eval.Scope;
@@ -71,9 +70,7 @@ final class LifecycleReader {
         AllowedNames.check(block, ATTRIBUTES, BLOCKS, evaluation);
         Scope selfScope = scope.withValues(Map.of("self", self));
         Optional<Expression> ignored = block.body().attribute("ignore_changes").map(AttributeSyntax::expression);
-        boolean ignoresAll = ignored.isPresent()
-                && ignored.get() instanceof Variable variable
-                && variable.name().equals("all");
+        boolean ignoresAll = ignored.flatMap(Keywords::of).equals(Optional.of("all"));
         ConditionReader conditions = new ConditionReader(evaluation);
         return new Lifecycle(
                 readFlag(block, "prevent_destroy", selfScope),

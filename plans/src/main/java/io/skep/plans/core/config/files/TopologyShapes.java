@@ -23,7 +23,7 @@ public final class TopologyShapes {
                 "skep",
                 BlockShape.of(0, BlockShapes.of(Map.of("state", BlockShape.of(0, TopologyShapes::stateShape)))));
         shapes.put("locals", BlockShape.labels(0));
-        shapes.put("output", BlockShape.labels(1));
+        shapes.put("output", BlockShape.of(1, BlockShapes.of(Map.of("precondition", BlockShape.labels(0)))));
         shapes.put("module", BlockShape.labels(1));
         shapes.put("policy", BlockShape.labels(1));
         shapes.put("variable", BlockShape.of(1, BlockShapes.of(Map.of("validation", BlockShape.labels(0)))));
