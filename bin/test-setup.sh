@@ -69,6 +69,18 @@ ready_reference_cli() {
     fi
 }
 
+# actionlint, which checks the example workflow for GitHub Actions.
+ready_workflow_linter() {
+    local directory=${home:?}/target/actionlint
+    if [ "$(uname -sm)" = "Linux x86_64" ]; then
+        unpack_conda_program actionlint-1.7.12-h8bc977c_0 1fff5ee0d83045ef90104ca83f52b4c44feb4ab2036fc7903fe9733f50721209 "2 MB" "$directory" actionlint
+    else
+        command -v actionlint >/dev/null 2>&1 || stop "the build checks need actionlint. Install actionlint 1.7 or later."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v actionlint)" "$directory/bin/actionlint"
+    fi
+}
+
 # SeaweedFS, a real S3 server.
 ready_s3_server() {
     local directory=${home:?}/target/seaweedfs

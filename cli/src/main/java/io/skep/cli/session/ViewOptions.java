@@ -4,12 +4,15 @@ import io.skep.cli.view.plan.PlanDetail;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** The mutually exclusive options that reduce how much of a plan is shown. By default, the whole plan is shown. */
+/** The mutually exclusive options that select how much of a plan is shown. */
 public final class ViewOptions {
     @ArgGroup(exclusive = true)
     private final DetailFlags detailFlags = new DetailFlags();
 
     static final class DetailFlags {
+        @Option(names = "--full", description = "Show identical changes to many hosts one by one.")
+        private boolean full;
+
         @Option(names = "--concise", description = "Show one line for each change.")
         private boolean concise;
 
@@ -23,12 +26,15 @@ public final class ViewOptions {
     }
 
     public PlanDetail planDetail() {
+        if (detailFlags.full) {
+            return PlanDetail.FULL;
+        }
         if (detailFlags.concise) {
             return PlanDetail.CONCISE;
         }
         if (detailFlags.tree) {
             return PlanDetail.TREE;
         }
-        return detailFlags.summary ? PlanDetail.SUMMARY : PlanDetail.FULL;
+        return detailFlags.summary ? PlanDetail.SUMMARY : PlanDetail.GROUPED;
     }
 }

@@ -55,6 +55,12 @@ class StoredProjectsTest {
     void a_saved_plan_applies(Release release) throws Exception {
         Project project = release.stored("saved-plan", target);
 
+        assertThat(project.json("show", "-json", "next.plan")
+                        .at("/impact/drains")
+                        .isArray())
+                .isTrue();
+        assertThat(project.run("show", "-html", "next.plan")).contains("service.shop_cache");
+        assertThat(project.run("show", "-markdown", "next.plan")).contains("service.shop_cache");
         project.run("apply", "next.plan");
 
         assertShopIsDeployed(project);

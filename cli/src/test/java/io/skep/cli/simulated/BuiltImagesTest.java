@@ -85,7 +85,10 @@ class BuiltImagesTest {
 
         String output = fleet.runSuccessfully("apply", "-auto-approve", "-replace=host.w[0]", "-replace=host.w[1]");
 
-        assertThat(output).doesNotContain("service.web", "Build image");
+        assertThat(output)
+                .containsOnlyOnce("service.web")
+                .containsPattern("service.web +\\(only tasks on those nodes\\)")
+                .doesNotContain("Build image");
         assertThat(images(fleet, "w-1")).containsExactly(deployed(fleet));
         assertConverged(fleet);
     }

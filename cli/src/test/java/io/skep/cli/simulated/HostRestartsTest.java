@@ -118,7 +118,7 @@ class HostRestartsTest {
 
     @Test
     void drains_each_host_before_its_reboot_and_reactivates_it_before_the_next() {
-        Left plan = skep.type("plan");
+        Left plan = skep.type("plan", "-full");
         Left resized = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())

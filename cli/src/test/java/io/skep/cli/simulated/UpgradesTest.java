@@ -86,7 +86,7 @@ class UpgradesTest {
     void upgrades_the_canary_then_the_workers_and_the_leader_last() throws IOException {
         writeTopology(TOPOLOGY.replace("27.5", "28.5"));
 
-        Left plan = skep.type("plan");
+        Left plan = skep.type("plan", "-full");
         Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
@@ -106,7 +106,7 @@ class UpgradesTest {
         writeTopology(TOPOLOGY.replace(
                 "{ version = \"27.5\" }", "{\n  version  = \"27.5\"\n  log_opts = { max-size = \"5m\" }\n}"));
 
-        Left plan = skep.type("plan");
+        Left plan = skep.type("plan", "-full");
         Left changed = skep.type("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())

@@ -13,14 +13,19 @@ import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.StateView;
+import io.skep.cli.view.review.PlanHtml;
+import io.skep.cli.view.review.PlanMarkdown;
+import io.skep.cli.view.review.PlanReview;
 import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +39,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "show",
         description = "Show the state or a saved plan.",
-        footer = {"  skep show", "  skep show -json next.plan"})
+        footer = {"  skep show", "  skep show -json next.plan", "  skep show -html next.plan"})
 public final class ShowCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -52,6 +57,12 @@ public final class ShowCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 
+    @Option(names = "--html", description = "Print the plan as one self-contained web page.")
+    private boolean html;
+
+    @Option(names = "--markdown", description = "Print the plan as a pull request comment.")
+    private boolean markdown;
+
     @Option(names = "--no-color", description = "Disable colored output.")
     private boolean noColor;
 
@@ -61,10 +72,27 @@ public final class ShowCommand implements Callable<Integer> {
             throw new UserError(
                     "-prices requires a plan. Specify a saved plan file, or run `skep plan -prices=" + prices + "`.");
         }
+        if (html || markdown) {
+            checkReviewFlags();
+        }
         Optional<State> state = skep.state();
         String text = file == null ? renderState(state) : renderPlan(file, state);
         skep.context().out().println(text.stripTrailing());
         return ExitCode.SUCCESS.number();
+    }
+
+    private void checkReviewFlags() {
+        String flag = html ? "-html" : "-markdown";
+        if (json || (html && markdown)) {
+            throw new UserError("-json, -html and -markdown cannot be combined. Run `skep show` once for each format.");
+        }
+        if (file == null) {
+            throw new UserError(flag + " requires a saved plan. Run `skep plan -out=next.plan`, then `skep show " + flag
+                    + " next.plan`.");
+        }
+        if (!view.planDetail().showsAttributes()) {
+            throw new UserError(flag + " cannot be combined with -concise, -tree or -summary. Remove that flag.");
+        }
     }
 
     private String renderState(Optional<State> state) {
@@ -91,7 +119,12 @@ public final class ShowCommand implements Callable<Integer> {
             cost.ifPresent(fleetCost -> document.with("costs", CostJson.of(fleetCost)));
             return JsonWriter.toJson(document);
         }
-        return PlanView.render(plan, prior.map(State::outputs).orElseGet(TreeMap::new), style(), view.planDetail())
+        SortedMap<String, Value> priorOutputs = prior.map(State::outputs).orElseGet(TreeMap::new);
+        if (html || markdown) {
+            PlanReview review = PlanReview.of(plan, priorOutputs, view.planDetail(), cost);
+            return html ? PlanHtml.render(review) : PlanMarkdown.render(review);
+        }
+        return PlanView.render(plan, priorOutputs, style(), view.planDetail())
                 + cost.map(fleetCost -> CostView.render(fleetCost, style())).orElse("");
     }
 

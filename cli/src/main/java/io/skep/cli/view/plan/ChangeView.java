@@ -2,156 +2,120 @@ package io.skep.cli.view.plan;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
-import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRowRenderer;
-import io.skep.cli.view.diff.DiffRows;
-import io.skep.cli.view.diff.DifferenceTree;
-import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
-/** Renders a change in full: a comment that states the action and its reason, followed by the attribute diff. */
+/**
+ * Renders changes in full: a comment that states the action and its reason, followed by the attribute diff. Identical
+ * changes to many hosts can be rendered once.
+ */
 final class ChangeView {
+
     private static final int ATTRIBUTE_COLUMN = 6;
 
-    private final AnsiStyle style;
-    private final StringBuilder out;
-    private final PlanMetadata metadata;
+    /** Fewer changes than this are easier to read one by one. */
+    private static final int SMALLEST_GROUP = 5;
 
-    ChangeView(AnsiStyle style, StringBuilder out, PlanMetadata metadata) {
+    /** The kinds of which every host has one, with their plurals. */
+    private static final Map<String, String> PER_HOST_KINDS = Map.of(
+            "host",
+            "hosts",
+            "engine",
+            "engines",
+            "node",
+            "nodes",
+            "legacy_swarm",
+            "legacy swarm members",
+            "node_images",
+            "sets of node images");
+
+    private final AnsiStyle style;
+    private final PlanMetadata metadata;
+    private final boolean grouped;
+
+    private record Likeness(String kind, ChangeDescription description) {}
+
+    ChangeView(AnsiStyle style, PlanMetadata metadata, boolean grouped) {
         this.style = style;
         this.metadata = metadata;
-        this.out = out;
+        this.grouped = grouped;
     }
 
-    /** Writes a planned change. */
-    void writePlanned(Change change) {
-        switch (change) {
-            case Change.NoOp _ -> writeMoveOrImport(change);
-            case Change.Create create -> {
-                writeHeader(change, "will be created", JsonFragments.reason(create));
-                writeBody(change, DiffRows.ofValue("+", create.after()));
-            }
-            case Change.Update update -> {
-                writeHeader(change, "will be updated in place", "");
-                writeOrigin(change);
-                writeBody(
-                        change,
-                        DifferenceTree.toRows(
-                                StatusWording.differences(change.address(), update.differences()), update.after()));
-            }
-            case Change.Replace replace -> {
-                writeHeader(change, "must be " + style.red("replaced"), replaceReason(replace));
-                writeOrigin(change);
-                writeBody(
-                        change,
-                        DifferenceTree.toRows(
-                                StatusWording.differences(change.address(), replace.differences()), replace.after()));
-            }
-            case Change.Delete delete -> {
-                writeHeader(change, "will be " + style.red("destroyed"), delete.reason());
-                writeBody(change, DiffRows.ofValue("-", delete.before()));
-            }
-            case Change.Forget forget -> {
-                writeHeader(change, "will be removed from the state, but will not be destroyed", forget.reason());
-                out.append('\n');
+    /** Renders planned changes. */
+    List<ChangeBlock> planned(List<Change> changes) {
+        return render(changes, change -> ChangeDescription.planned(change, metadata, style));
+    }
+
+    /** Renders changes that were made outside of skep. */
+    List<ChangeBlock> drift(List<Change> changes) {
+        return render(changes, ChangeDescription::drift);
+    }
+
+    private List<ChangeBlock> render(List<Change> changes, Function<Change, ChangeDescription> describe) {
+        List<ChangeDescription> descriptions = changes.stream().map(describe).toList();
+        List<Likeness> likenesses = new ArrayList<>();
+        Map<Likeness, List<Address>> groups = new HashMap<>();
+        for (int index = 0; index < changes.size(); index++) {
+            Address address = changes.get(index).address();
+            ChangeDescription description = descriptions.get(index);
+            boolean mayGroup = grouped && PER_HOST_KINDS.containsKey(address.kind());
+            likenesses.add(new Likeness(address.kind(), mayGroup ? description.withoutIdentity(address) : description));
+            if (mayGroup) {
+                groups.computeIfAbsent(likenesses.getLast(), _ -> new ArrayList<>())
+                        .add(address);
             }
         }
-    }
-
-    /** Writes a change that was made outside of skep. */
-    void writeDrift(Change change) {
-        switch (change) {
-            case Change.NoOp _ -> {}
-            case Change.Create create -> {
-                writeHeader(change, "has been created", "");
-                writeBody(change, DiffRows.ofValue("+", create.after()));
-            }
-            case Change.Update update -> {
-                writeHeader(change, "has changed", "");
-                writeBody(
-                        change,
-                        DifferenceTree.toRows(
-                                StatusWording.differences(change.address(), update.differences()), update.after()));
-            }
-            case Change.Replace replace -> {
-                writeHeader(change, "has changed", "");
-                writeBody(
-                        change,
-                        DifferenceTree.toRows(
-                                StatusWording.differences(change.address(), replace.differences()), replace.after()));
-            }
-            case Change.Delete delete -> {
-                writeHeader(change, "has been deleted", delete.reason());
-                writeBody(change, DiffRows.ofValue("-", delete.before()));
-            }
-            case Change.Forget forget -> {
-                writeHeader(change, "no longer exists", forget.reason());
-                out.append('\n');
+        List<ChangeBlock> blocks = new ArrayList<>();
+        for (int index = 0; index < changes.size(); index++) {
+            List<Address> group = groups.getOrDefault(likenesses.get(index), List.of());
+            if (group.size() < SMALLEST_GROUP) {
+                blocks.add(single(changes.get(index), descriptions.get(index)));
+            } else if (group.getFirst().equals(changes.get(index).address())) {
+                blocks.add(several(group, likenesses.get(index).description()));
             }
         }
+        return blocks;
     }
 
-    private static String replaceReason(Change.Replace replace) {
-        return switch (replace.cause()) {
-            case DIFFERENCES, NEEDS -> "";
-            case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
-        };
-    }
-
-    /** Writes the previous address of a moved resource, or the ID of an imported one. */
-    private void writeOrigin(Change change) {
+    private ChangeBlock single(Change change, ChangeDescription description) {
+        String address = ControlCharacters.escapeName(change.address());
         Address previousAddress = metadata.moves().get(change.address());
-        if (previousAddress != null) {
-            out.append("  # (moved from ")
-                    .append(ControlCharacters.escapeName(previousAddress))
-                    .append(")\n");
-        }
-        String importId = metadata.imports().get(change.address());
-        if (importId != null) {
-            out.append("  # (imported from \"")
-                    .append(ControlCharacters.escapeName(importId))
-                    .append("\")\n");
-        }
+        String text = change instanceof Change.NoOp && previousAddress != null
+                ? style.bold("  # " + ControlCharacters.escapeName(previousAddress)) + " has moved to "
+                        + style.bold(address) + "\n\n"
+                : style.bold("  # " + address) + " " + description.action() + "\n"
+                        + body(change.address().kind(), change.address().name(), description);
+        return new ChangeBlock(change.symbol(), 1, address, text);
     }
 
-    /** Writes a resource that is only moved or imported. */
-    private void writeMoveOrImport(Change change) {
-        Address previousAddress = metadata.moves().get(change.address());
-        if (previousAddress != null) {
-            out.append(style.bold("  # " + ControlCharacters.escapeName(previousAddress)))
-                    .append(" has moved to ")
-                    .append(style.bold(ControlCharacters.escapeName(change.address())));
-            out.append("\n\n");
-        } else {
-            writeHeader(change, "will be imported", "");
-            writeOrigin(change);
-            out.append('\n');
-        }
+    private ChangeBlock several(List<Address> addresses, ChangeDescription description) {
+        Address first = addresses.getFirst();
+        String subject = addresses.size() + " " + PER_HOST_KINDS.get(first.kind());
+        List<String> lines = AddressList.lines(addresses);
+        StringBuilder text = new StringBuilder(style.bold("  # " + subject) + " " + description.pluralAction() + ":\n");
+        lines.forEach(line -> text.append(style.bold("  #   " + line)).append('\n'));
+        boolean oneName = addresses.stream().allMatch(address -> address.name().equals(first.name()));
+        text.append(body(first.kind(), oneName ? first.name() : "*", description));
+        String title = subject + ": " + lines.getFirst() + (lines.size() > 1 ? " ..." : "");
+        return new ChangeBlock(description.symbol(), addresses.size(), title, text.toString());
     }
 
-    private void writeHeader(Change change, String action, String reason) {
-        out.append(style.bold("  # " + ControlCharacters.escapeName(change.address())))
-                .append(' ')
-                .append(action)
-                .append('\n');
-        if (!reason.isEmpty()) {
-            out.append("  # (because ").append(ControlCharacters.escape(reason)).append(")\n");
-        }
-    }
-
-    private void writeBody(Change change, List<DiffRow> rows) {
-        Address address = change.address();
-        String symbol = " ".repeat(3 - change.symbol().length()) + style.symbol(change.symbol());
-        out.append(symbol)
-                .append(' ')
-                .append(address.kind())
-                .append(" \"")
-                .append(address.name())
-                .append("\" {\n");
-        new DiffRowRenderer(style, out).write(rows, ATTRIBUTE_COLUMN);
-        out.append("    }\n\n");
+    private String body(String kind, String name, ChangeDescription description) {
+        StringBuilder out = new StringBuilder();
+        description.notes().forEach(note -> out.append("  # (").append(note).append(")\n"));
+        description.rows().ifPresent(rows -> {
+            out.repeat(' ', 3 - description.symbol().length()).append(style.symbol(description.symbol()));
+            out.append(" " + kind + " \"" + ControlCharacters.escapeName(name) + "\" {\n");
+            new DiffRowRenderer(style, out).write(rows, ATTRIBUTE_COLUMN);
+            out.append("    }\n");
+        });
+        return out.append('\n').toString();
     }
 }

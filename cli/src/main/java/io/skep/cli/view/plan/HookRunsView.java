@@ -1,15 +1,19 @@
 package io.skep.cli.view.plan;
 
+import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hook.RunHook;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Lists the hooks that a plan will run. */
-final class HookRunsView {
+public final class HookRunsView {
+
+    static final String HEADING = "Hooks that will run";
 
     private static final int MAX_NAMED_HOSTS = 10;
 
@@ -21,8 +25,17 @@ final class HookRunsView {
                 .toList();
     }
 
+    /** Returns the lines as a topic for other formats than text, or empty if no hook runs. */
+    public static Optional<ImpactView.Topic> topic(Plan plan, PlanDetail detail) {
+        List<ImpactView.Item> items = lines(plan, detail).stream()
+                .map(line -> new ImpactView.Item("", line, ""))
+                .toList();
+        return items.isEmpty() ? Optional.empty() : Optional.of(new ImpactView.Topic(HEADING, false, items));
+    }
+
     /** Returns one line for each hook and event, such as {@code hook.lb runs on before_drain for alpha, bravo}. */
-    static List<String> lines(Plan plan) {
+    static List<String> lines(Plan plan, PlanDetail detail) {
+        int limit = detail == PlanDetail.FULL ? Integer.MAX_VALUE : MAX_NAMED_HOSTS;
         Map<String, List<String>> hostsByHook = new LinkedHashMap<>();
         runsOf(plan)
                 .forEach(run -> hostsByHook
@@ -30,8 +43,8 @@ final class HookRunsView {
                         .add(run.address().label()));
         List<String> lines = new ArrayList<>();
         hostsByHook.forEach((hook, hosts) -> lines.add(hook + " for "
-                + String.join(", ", hosts.subList(0, Math.min(hosts.size(), MAX_NAMED_HOSTS)))
-                + (hosts.size() > MAX_NAMED_HOSTS ? " and " + (hosts.size() - MAX_NAMED_HOSTS) + " more" : "")));
-        return lines;
+                + String.join(", ", hosts.subList(0, Math.min(hosts.size(), limit)))
+                + (hosts.size() > limit ? " and " + (hosts.size() - limit) + " more" : "")));
+        return lines.stream().map(ControlCharacters::escapeName).toList();
     }
 }

@@ -2,6 +2,8 @@ package io.skep.cli.view.plan;
 
 /** The level of detail in which a plan is rendered. */
 public enum PlanDetail {
+    /** Every change with its attributes, but identical changes to many hosts only once. */
+    GROUPED,
     /** Every change with its attributes. */
     FULL,
     /** One line for each change, with the names of the changed attributes. */
@@ -9,5 +11,10 @@ public enum PlanDetail {
     /** One line for each change, nested under the resource that it depends on. */
     TREE,
     /** The number of changes in each resource group, and the resources to destroy. */
-    SUMMARY
+    SUMMARY;
+
+    /** Returns whether the values of attributes are shown. */
+    public boolean showsAttributes() {
+        return this == GROUPED || this == FULL;
+    }
 }

@@ -66,7 +66,8 @@ public final class PlanJson {
                         .map())
                 .toList();
         document.withIf(!hooks.isEmpty(), "hooks", hooks);
-        return document.with("applyable", !plan.isEmpty())
+        return document.with("impact", ImpactJson.of(plan))
+                .with("applyable", !plan.isEmpty())
                 .with("complete", true)
                 .with("errored", false);
     }

@@ -7,49 +7,86 @@ import io.skep.cli.view.diff.DiffRows;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanMetadata;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Renders a plan as text: first the drift, then the planned actions and their reasons in dependency order, with the
- * resources to destroy last. Has no side effects, and the same plan always produces the same text.
+ * resources to destroy last, then the impact. Has no side effects, and the same plan always produces the same text.
  */
 public final class PlanView {
-    private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
 
+    private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
+    private static final String REFRESH_ONLY = "This is a refresh-only plan, so no resources will change.";
+    private static final String DRIFT = "Objects have changed outside of skep";
+    private static final String OUTPUTS = "Changes to outputs";
+
+    private final Plan plan;
     private final AnsiStyle style;
     private final PlanDetail detail;
     private final StringBuilder out = new StringBuilder();
-    private final PlanMetadata metadata;
     private final ChangeView changeView;
     private final ChangeLineRenderer lineRenderer;
+    private final List<Change> visible;
+    private boolean hasGroups;
 
-    private PlanView(AnsiStyle style, PlanDetail detail, PlanMetadata metadata) {
+    private PlanView(Plan plan, AnsiStyle style, PlanDetail detail) {
+        this.plan = plan;
         this.style = style;
         this.detail = detail;
-        this.metadata = metadata;
-        this.changeView = new ChangeView(style, out, metadata);
-        this.lineRenderer = new ChangeLineRenderer(style, metadata);
+        this.changeView = new ChangeView(style, plan.metadata(), detail != PlanDetail.FULL);
+        this.lineRenderer = new ChangeLineRenderer(style, plan.metadata());
+        this.visible = visibleChanges(plan);
     }
 
     /**
-     * Renders a plan in full detail, ending with a newline.
+     * Renders a plan in the default view, ending with a newline.
      *
      * @param priorOutputs the outputs after the last apply, used to show which outputs will change
      */
     public static String render(Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style) {
-        return render(plan, priorOutputs, style, PlanDetail.FULL);
+        return render(plan, priorOutputs, style, PlanDetail.GROUPED);
     }
 
     /** Renders a plan at the given level of detail, ending with a newline. */
     public static String render(Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
-        return new PlanView(style, detail, plan.metadata()).write(plan, priorOutputs);
+        return new PlanView(plan, style, detail).write(priorOutputs);
+    }
+
+    /** Renders the drift, the changes and the outputs of a plan with their attributes, for other formats than text. */
+    public static List<PlanSection> sections(
+            Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
+        PlanView view = new PlanView(plan, style, detail);
+        List<PlanSection> sections = new ArrayList<>();
+        sections.add(new PlanSection(DRIFT, view.changeView.drift(plan.drift())));
+        BiConsumer<String, List<Change>> add =
+                (heading, changes) -> sections.add(new PlanSection(heading, view.changeView.planned(changes)));
+        ResourceGroup.groupChanges(view.nonDestroying())
+                .forEach((group, changes) -> add.accept(group.title(), changes));
+        view.forEachRemovalHeading(add);
+        List<DiffRow> outputs = outputRows(priorOutputs, plan);
+        if (!outputs.isEmpty()) {
+            ChangeBlock block = new ChangeBlock("~", outputs.size(), "outputs", view.renderOutputs(outputs));
+            sections.add(new PlanSection(OUTPUTS, List.of(block)));
+        }
+        return sections.stream().filter(section -> section.count() > 0).toList();
+    }
+
+    /** Returns the sentence that sums up a plan. */
+    public static String conclusion(Plan plan) {
+        if (plan.isEmpty()) {
+            return NO_CHANGES;
+        }
+        return plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
+                ? REFRESH_ONLY
+                : "Plan: " + PlanSummary.of(plan).plannedText() + ".";
     }
 
     /** Returns whether the plan has no actions and changes no outputs. */
@@ -57,48 +94,45 @@ public final class PlanView {
         return plan.isEmpty() && new OutputComparison(plan.lineage()).allEqual(priorOutputs, plan.outputs());
     }
 
-    private String write(Plan plan, SortedMap<String, Value> priorOutputs) {
-        writeDrift(plan.drift());
-        List<DiffRow> outputs = outputRows(priorOutputs, plan);
+    private String write(SortedMap<String, Value> priorOutputs) {
+        if (!plan.drift().isEmpty()) {
+            writeSection(DRIFT, plan.drift(), changeView::drift);
+        }
         if (plan.isEmpty()) {
             out.append(style.bold(style.green(NO_CHANGES))).append('\n');
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
-            writeActions(plan);
-            out.append(style.bold("This is a refresh-only plan, so no resources will change."))
-                    .append(" Applying it saves the refreshed values to the state.\n");
+            writeActions();
+            out.append(style.bold(REFRESH_ONLY)).append(" Applying it saves the refreshed values to the state.\n");
         } else {
-            writeLegend(plan.changes());
+            writeLegend();
             out.append("skep will perform the following actions:\n\n");
-            writeActions(plan);
-            writeHookRuns(plan);
+            writeActions();
+            if (hasGroups) {
+                out.append(style.faint("Identical changes are shown once. To see each of them, add -full."))
+                        .append("\n\n");
+            }
+            writeHookRuns();
+            out.append(ImpactView.render(plan, style, detail));
             out.append(style.bold("Plan: "))
                     .append(PlanSummary.of(plan).plannedText())
                     .append(".\n");
         }
+        List<DiffRow> outputs = outputRows(priorOutputs, plan);
         if (!outputs.isEmpty()) {
-            out.append("\nChanges to outputs:\n");
-            new DiffRowRenderer(style, out).write(outputs, 2);
+            out.append("\n" + OUTPUTS + ":\n").append(renderOutputs(outputs));
         }
         return out.toString();
     }
 
-    private void writeDrift(List<Change> drift) {
-        List<Change> visible = visibleChanges(drift);
-        if (visible.isEmpty()) {
-            return;
-        }
-        out.append(style.bold("Objects have changed outside of skep")).append("\n\n");
-        if (detail == PlanDetail.FULL) {
-            visible.forEach(changeView::writeDrift);
-        } else {
-            visible.forEach(change -> out.append(lineRenderer.render(change)).append('\n'));
-            out.append('\n');
-        }
+    private String renderOutputs(List<DiffRow> outputs) {
+        StringBuilder text = new StringBuilder();
+        new DiffRowRenderer(style, text).write(outputs, 2);
+        return text.toString();
     }
 
-    private void writeLegend(List<Change> planned) {
+    private void writeLegend() {
         SortedSet<String> usedSymbols = new TreeSet<>();
-        visibleChanges(planned).forEach(change -> usedSymbols.add(change.symbol()));
+        visible.forEach(change -> usedSymbols.add(change.symbol()));
         usedSymbols.remove(" ");
         if (usedSymbols.isEmpty()) {
             return;
@@ -121,16 +155,12 @@ public final class PlanView {
         out.append('\n');
     }
 
-    private void writeActions(Plan plan) {
-        List<Change> visible = visibleChanges(plan.changes());
-        List<Change> nonDestroying =
-                visible.stream().filter(change -> !isRemoval(change)).toList();
+    private void writeActions() {
+        List<Change> nonDestroying = nonDestroying();
         switch (detail) {
-            case FULL ->
-                ResourceGroup.groupChanges(nonDestroying).forEach((group, groupChanges) -> {
-                    out.append(style.bold(group.title())).append("\n\n");
-                    groupChanges.forEach(changeView::writePlanned);
-                });
+            case FULL, GROUPED ->
+                ResourceGroup.groupChanges(nonDestroying)
+                        .forEach((group, changes) -> writeSection(group.title(), changes, changeView::planned));
             case CONCISE -> {
                 ResourceGroup.groupChanges(nonDestroying)
                         .values()
@@ -143,28 +173,41 @@ public final class PlanView {
             }
             case SUMMARY -> PlanCounts.write(nonDestroying, out);
         }
+        forEachRemovalHeading((heading, removals) -> writeSection(heading, removals, changeView::planned));
+    }
+
+    private List<Change> nonDestroying() {
+        return visible.stream().filter(change -> !isRemoval(change)).toList();
+    }
+
+    private void forEachRemovalHeading(BiConsumer<String, List<Change>> action) {
         List<Change> removals = new ArrayList<>();
         ResourceGroup.groupChanges(visible.stream().filter(PlanView::isRemoval).toList())
                 .reversed()
                 .values()
                 .forEach(removals::addAll);
-        writeRemovals(
+        action.accept(
                 "Destroyed",
                 removals.stream().filter(Change.Delete.class::isInstance).toList());
-        writeRemovals(
+        action.accept(
                 "Removed from the state",
                 removals.stream().filter(Change.Forget.class::isInstance).toList());
     }
 
-    private void writeRemovals(String heading, List<Change> removals) {
-        if (!removals.isEmpty()) {
-            out.append(style.bold(heading)).append("\n\n");
-            if (detail == PlanDetail.FULL) {
-                removals.forEach(changeView::writePlanned);
-            } else {
-                removals.forEach(this::writeLine);
-                out.append('\n');
+    private void writeSection(
+            String heading, List<Change> changes, Function<List<Change>, List<ChangeBlock>> renderer) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        out.append(style.bold(heading)).append("\n\n");
+        if (detail.showsAttributes()) {
+            for (ChangeBlock block : renderer.apply(changes)) {
+                out.append(block.text());
+                hasGroups |= block.count() > 1;
             }
+        } else {
+            changes.forEach(this::writeLine);
+            out.append('\n');
         }
     }
 
@@ -177,11 +220,12 @@ public final class PlanView {
     }
 
     /** Returns the changes to show: those that have an action, and those that are moved or imported. */
-    private List<Change> visibleChanges(List<Change> planned) {
-        return planned.stream()
+    private static List<Change> visibleChanges(Plan plan) {
+        SortedMap<Address, Address> moves = plan.metadata().moves();
+        return plan.changes().stream()
                 .filter(change -> !(change instanceof Change.NoOp)
-                        || metadata.imports().containsKey(change.address())
-                        || metadata.moves().containsKey(change.address()))
+                        || plan.metadata().imports().containsKey(change.address())
+                        || moves.containsKey(change.address()))
                 .toList();
     }
 
@@ -198,13 +242,13 @@ public final class PlanView {
                 rows.add(DiffRows.changed(name, oldValue, newValue, false));
             }
         }
-        return Collections.unmodifiableList(rows);
+        return List.copyOf(rows);
     }
 
-    private void writeHookRuns(Plan plan) {
-        List<String> lines = HookRunsView.lines(plan);
+    private void writeHookRuns() {
+        List<String> lines = HookRunsView.lines(plan, detail);
         if (!lines.isEmpty()) {
-            out.append(style.bold("Hooks that will run")).append("\n\n");
+            out.append(style.bold(HookRunsView.HEADING)).append("\n\n");
             lines.forEach(line -> out.append("  ").append(line).append('\n'));
             out.append('\n');
         }

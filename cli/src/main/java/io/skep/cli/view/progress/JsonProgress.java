@@ -3,6 +3,7 @@ package io.skep.cli.view.progress;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.cli.view.plan.ActionReason;
+import io.skep.cli.view.plan.ImpactJson;
 import io.skep.cli.view.plan.JsonFragments;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.plan.PlanSummary;
@@ -89,7 +90,11 @@ public final class JsonProgress implements ProgressDisplay {
             }
         }
         PlanSummary summary = PlanSummary.of(plan);
-        printSummary("Plan: " + summary.plannedText(), summary, "plan");
+        writeLine(
+                "info",
+                "Plan: " + summary.plannedText(),
+                "change_summary",
+                summaryFields(summary, "plan").with("impact", ImpactJson.of(plan)));
         JsonWriter.Fields outputs = PlanJson.outputActions(plan, priorOutputs);
         if (!outputs.map().isEmpty()) {
             printOutputs(outputs);
@@ -105,7 +110,11 @@ public final class JsonProgress implements ProgressDisplay {
 
     /** Prints the summary of a completed apply. */
     public synchronized void applyCompleted(PlanSummary summary, String operation) {
-        printSummary("Apply complete! Resources: " + summary.appliedText(), summary, operation);
+        writeLine(
+                "info",
+                "Apply complete! Resources: " + summary.appliedText(),
+                "change_summary",
+                summaryFields(summary, operation));
     }
 
     public synchronized void printOutputs(SortedMap<String, Value> outputs) {
@@ -231,14 +240,14 @@ public final class JsonProgress implements ProgressDisplay {
                 JsonWriter.object().with("change", fields));
     }
 
-    private void printSummary(String message, PlanSummary summary, String operation) {
+    private static JsonWriter.Fields summaryFields(PlanSummary summary, String operation) {
         JsonWriter.Fields changes = JsonWriter.object()
                 .with("add", summary.add())
                 .with("change", summary.change())
                 .with("import", summary.imports())
                 .with("remove", summary.destroy())
                 .with("operation", operation);
-        writeLine("info", message, "change_summary", JsonWriter.object().with("changes", changes));
+        return JsonWriter.object().with("changes", changes);
     }
 
     private void writeLine(String level, String message, String type, JsonWriter.Fields extraFields) {

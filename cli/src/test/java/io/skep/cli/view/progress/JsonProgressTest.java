@@ -54,7 +54,8 @@ class JsonProgressTest {
                                 + ",\"action\":\"delete\",\"why\":\"gone\"}}",
                         "\"type\":\"planned_change\",\"change\":{" + RESOURCE + ",\"action\":\"create\"}}",
                         "\"type\":\"change_summary\",\"changes\":{\"add\":1,\"change\":0,\"import\":0,\"remove\":0,"
-                                + "\"operation\":\"plan\"}}");
+                                + "\"operation\":\"plan\"},\"impact\":{\"drains\":[],\"undrained_restarts\":[],"
+                                + "\"services\":[],\"quorum\":null,\"losses\":[]}}");
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.skep.cli.impact;
+
+import io.skep.drivers.host.DestroyHost;
+import io.skep.drivers.registry.Drivers;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.cluster.DissolveSwarm;
+import io.skep.swarm.secret.RemoveContent;
+import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.volume.RemoveVolume;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something that a plan destroys and that applying the previous topology would not bring back.
+ *
+ * @param address the destroyed resource, or for {@link Kind#LOCAL_VOLUMES} the service that mounts the volumes
+ * @param volumes the names of the local volumes
+ */
+public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
+
+    /** What is lost. */
+    public enum Kind {
+        /** A machine with its disks. */
+        HOST,
+        /** Whatever a service has stored in local volumes on destroyed hosts. */
+        LOCAL_VOLUMES,
+        /** A cluster volume with its data. */
+        VOLUME,
+        /** The value of a secret, which neither the swarm nor the state gives back. */
+        SECRET,
+        /** The swarm's Raft data, certificate authority and join tokens. */
+        SWARM
+    }
+
+    public PermanentLoss {
+        volumes = List.copyOf(volumes);
+    }
+
+    static List<PermanentLoss> of(PlanIndex index) {
+        List<PermanentLoss> losses = new ArrayList<>();
+        for (PlannedStep planned : index.plan().steps()) {
+            kindLostBy(PlanIndex.unwrap(planned))
+                    .ifPresent(
+                            kind -> losses.add(new PermanentLoss(planned.step().address(), kind, List.of())));
+        }
+        List<Address> destroyedNodes = losses.stream()
+                .filter(loss -> loss.kind() == Kind.HOST)
+                .map(loss -> loss.address().as("node"))
+                .toList();
+        for (Address service : index.addresses("service")) {
+            LocalVolumes volumes = LocalVolumes.of(index.before(service));
+            if (!volumes.isEmpty()
+                    && !index.possibleNodes(service, destroyedNodes).isEmpty()) {
+                losses.add(new PermanentLoss(service, Kind.LOCAL_VOLUMES, volumes.names()));
+            }
+        }
+        losses.sort(Comparator.comparing(PermanentLoss::kind).thenComparing(PermanentLoss::address));
+        return losses;
+    }
+
+    private static Optional<Kind> kindLostBy(Step step) {
+        return switch (step) {
+            case DestroyHost host when !outlivesSkep(host) -> Optional.of(Kind.HOST);
+            case RemoveVolume _ -> Optional.of(Kind.VOLUME);
+            case RemoveContent content when content.address().kind().equals("secret") -> Optional.of(Kind.SECRET);
+            case DissolveSwarm _ -> Optional.of(Kind.SWARM);
+            default -> Optional.empty();
+        };
+    }
+
+    /** A saved plan may name a driver that is not installed here. Its hosts then count as lost. */
+    private static boolean outlivesSkep(DestroyHost host) {
+        return Drivers.schemas().names().contains(host.driver())
+                && Drivers.named(host.driver()).adopts();
+    }
+}

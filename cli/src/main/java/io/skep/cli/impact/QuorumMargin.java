@@ -1,0 +1,101 @@
+package io.skep.cli.impact;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.drain.CheckUpgraded;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.PromoteNode;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.model.NodeDocument;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How close a plan takes the swarm to losing its quorum, if no manager fails meanwhile.
+ *
+ * @param step the title of the first step at which the margin is lowest; empty if it never falls below its start
+ */
+public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<String> step) {
+
+    /** The managers at one moment. */
+    public record ManagerCount(int managers, int reachable) {
+
+        /** Returns how many more managers may fail before the quorum is lost. Negative if it is lost. */
+        public int margin() {
+            return reachable - (managers / 2 + 1);
+        }
+    }
+
+    /** Replays the steps in the plan's order. One order is enough, because the rules put managers in sequence. */
+    static Optional<QuorumMargin> of(PlanIndex index) {
+        Set<Address> managers = index.addresses("node").stream()
+                .filter(node -> PlanIndex.isManager(index.before(node)))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (managers.isEmpty() || !coversAllManagers(index)) {
+            return Optional.empty();
+        }
+        Set<Address> down =
+                managers.stream().filter(node -> isDown(index, node)).collect(Collectors.toCollection(HashSet::new));
+        ManagerCount before = count(managers, down);
+        QuorumMargin result = new QuorumMargin(before, before, Optional.empty());
+        for (PlannedStep planned : index.plan().steps()) {
+            Address address = planned.step().address();
+            Address node = address.as("node");
+            switch (PlanIndex.unwrap(planned)) {
+                case JoinNode join
+                when PlanIndex.isManager(join.spec()) -> {
+                    managers.add(node);
+                    down.remove(node);
+                }
+                case PromoteNode _ -> managers.add(node);
+                case DemoteNode _ -> managers.remove(node);
+                case UnlockNode _, CheckUpgraded _ -> down.remove(node);
+                default -> {
+                    if (index.interruptsEngine(address)) {
+                        down.add(node);
+                    }
+                }
+            }
+            ManagerCount now = count(managers, down);
+            if (now.margin() < result.lowest().margin()) {
+                result =
+                        new QuorumMargin(before, now, Optional.of(planned.step().title()));
+            }
+            if (planned.completesChange() && index.interruptsEngine(address) && !isDown(index, node)) {
+                down.remove(node);
+            }
+        }
+        return Optional.of(result);
+    }
+
+    /** The swarm depends on the engine of every manager, so a targeted plan shows which nodes it leaves out. */
+    private static boolean coversAllManagers(PlanIndex index) {
+        Resource swarm = index.plan().desired().get(Cluster.ADDRESS);
+        return swarm != null
+                && swarm.dependencies().stream()
+                        .filter(dependency -> dependency.kind().equals("engine"))
+                        .allMatch(engine -> index.covers(engine.as("node")));
+    }
+
+    private static boolean isDown(PlanIndex index, Address node) {
+        Entries before = index.before(node);
+        return index.wasUnreachable(node)
+                || index.wasUnreachable(node.as("host"))
+                || index.change(node.as("host")) instanceof Change.Create
+                || !Values.boolOf(before, NodeDocument.JOINED).orElse(true)
+                || Values.boolOf(before, NodeDocument.LOCKED).orElse(false);
+    }
+
+    private static ManagerCount count(Set<Address> managers, Set<Address> down) {
+        return new ManagerCount(managers.size(), (int)
+                managers.stream().filter(node -> !down.contains(node)).count());
+    }
+}

@@ -1,0 +1,137 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.view.diff.DiffRow;
+import io.skep.cli.view.diff.DiffRows;
+import io.skep.cli.view.diff.DifferenceTree;
+import io.skep.cli.view.diff.StatusWording;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.plan.PlanMetadata;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What a plan says about one change, without the address. Two changes look the same if their descriptions are equal.
+ *
+ * @param notes the reason for the change and the origin of the resource
+ * @param rows the attribute diff, or empty if the change has no body
+ */
+record ChangeDescription(String symbol, String action, List<String> notes, Optional<List<DiffRow>> rows) {
+
+    /** Describes a planned change. */
+    static ChangeDescription planned(Change change, PlanMetadata metadata, AnsiStyle style) {
+        String action = switch (change) {
+            case Change.NoOp _ -> "will be imported";
+            case Change.Create _ -> "will be created";
+            case Change.Update _ -> "will be updated in place";
+            case Change.Replace _ -> "must be " + style.red("replaced");
+            case Change.Delete _ -> "will be " + style.red("destroyed");
+            case Change.Forget _ -> "will be removed from the state, but will not be destroyed";
+        };
+        String reason = switch (change) {
+            case Change.NoOp _, Change.Update _ -> "";
+            case Change.Create create -> JsonFragments.reason(create);
+            case Change.Replace replace ->
+                switch (replace.cause()) {
+                    case DIFFERENCES, NEEDS -> "";
+                    case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
+                };
+            case Change.Delete delete -> delete.reason();
+            case Change.Forget forget -> forget.reason();
+        };
+        List<String> notes = because(reason);
+        if (change instanceof Change.NoOp || change instanceof Change.Update || change instanceof Change.Replace) {
+            Address previousAddress = metadata.moves().get(change.address());
+            if (previousAddress != null) {
+                notes.add("moved from " + ControlCharacters.escapeName(previousAddress));
+            }
+            String importId = metadata.imports().get(change.address());
+            if (importId != null) {
+                notes.add("imported from \"" + ControlCharacters.escapeName(importId) + "\"");
+            }
+        }
+        return new ChangeDescription(change.symbol(), action, notes, rows(change));
+    }
+
+    /** Describes a change that was made outside of skep. */
+    static ChangeDescription drift(Change change) {
+        String action = switch (change) {
+            case Change.Create _ -> "has been created";
+            case Change.NoOp _, Change.Update _, Change.Replace _ -> "has changed";
+            case Change.Delete _ -> "has been deleted";
+            case Change.Forget _ -> "no longer exists";
+        };
+        String reason = switch (change) {
+            case Change.Delete delete -> delete.reason();
+            case Change.Forget forget -> forget.reason();
+            case Change.NoOp _, Change.Create _, Change.Update _, Change.Replace _ -> "";
+        };
+        return new ChangeDescription(change.symbol(), action, because(reason), rows(change));
+    }
+
+    /** Returns the action for several resources. */
+    String pluralAction() {
+        return action.replaceFirst("^has ", "have ").replaceFirst("exists$", "exist");
+    }
+
+    /**
+     * Returns the description with placeholders where it only repeats which host it is about: in the {@code name}
+     * attribute, and in the addresses of the host's own resources.
+     */
+    ChangeDescription withoutIdentity(Address address) {
+        String key = address.unquotedKey().orElse(address.name());
+        return new ChangeDescription(
+                symbol,
+                action,
+                notes.stream().map(note -> withoutAddress(note, address)).toList(),
+                rows.map(all -> all.stream()
+                        .map(row -> row instanceof DiffRow.Leaf leaf
+                                ? new DiffRow.Leaf(
+                                        leaf.symbol(),
+                                        leaf.name(),
+                                        leaf.name().equals("name")
+                                                ? leaf.text().replace(key + "\"", "<key>\"")
+                                                : withoutAddress(leaf.text(), address),
+                                        leaf.forcesReplacement())
+                                : row)
+                        .toList()));
+    }
+
+    private static String withoutAddress(String text, Address address) {
+        String result = text;
+        for (String kind : List.of("host", "engine", "node")) {
+            if (result.contains(kind + ".")) {
+                String own = address.as(kind).toString();
+                String quoted = own.replace("\\", "\\\\").replace("\"", "\\\"");
+                result = result.replaceAll(
+                        "(?<![\\w.-])(?:" + Pattern.quote(own) + "|" + Pattern.quote(quoted) + ")(?![\\w.\\[-])",
+                        "<its " + kind + ">");
+            }
+        }
+        return result;
+    }
+
+    private static List<String> because(String reason) {
+        return new ArrayList<>(reason.isEmpty() ? List.of() : List.of("because " + ControlCharacters.escape(reason)));
+    }
+
+    private static Optional<List<DiffRow>> rows(Change change) {
+        return switch (change) {
+            case Change.NoOp _, Change.Forget _ -> Optional.empty();
+            case Change.Create create -> Optional.of(DiffRows.ofValue("+", create.after()));
+            case Change.Delete delete -> Optional.of(DiffRows.ofValue("-", delete.before()));
+            case Change.Update update -> Optional.of(rows(change, update.differences(), update.after()));
+            case Change.Replace replace -> Optional.of(rows(change, replace.differences(), replace.after()));
+        };
+    }
+
+    private static List<DiffRow> rows(Change change, List<Difference> differences, Entries after) {
+        return DifferenceTree.toRows(StatusWording.differences(change.address(), differences), after);
+    }
+}

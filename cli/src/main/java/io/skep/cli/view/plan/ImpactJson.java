@@ -1,0 +1,74 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.impact.PermanentLoss;
+import io.skep.cli.impact.PlanImpact;
+import io.skep.cli.impact.QuorumMargin;
+import io.skep.cli.impact.ServiceImpact;
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.resource.Address;
+import java.util.Locale;
+
+/** Renders the impact of a plan as JSON. */
+public final class ImpactJson {
+
+    private ImpactJson() {}
+
+    /** Returns the value of the key {@code impact}. */
+    public static JsonWriter.Fields of(Plan plan) {
+        PlanImpact impact = PlanImpact.of(plan);
+        return JsonWriter.object()
+                .with(
+                        "drains",
+                        impact.drains().stream()
+                                .map(batch ->
+                                        batch.stream().map(ImpactJson::drain).toList())
+                                .toList())
+                .with(
+                        "undrained_restarts",
+                        impact.undrainedRestarts().stream()
+                                .map(Address::toString)
+                                .toList())
+                .with(
+                        "services",
+                        impact.services().stream().map(ImpactJson::service).toList())
+                .with("quorum", impact.quorum().map(ImpactJson::quorum).orElse(null))
+                .with("losses", impact.losses().stream().map(ImpactJson::loss).toList());
+    }
+
+    private static JsonWriter.Fields drain(PlanImpact.Drain drain) {
+        return JsonWriter.object().with("address", drain.node().toString()).with("purpose", name(drain.purpose()));
+    }
+
+    private static JsonWriter.Fields service(ServiceImpact service) {
+        return JsonWriter.object()
+                .with("address", service.service().toString())
+                .with("effect", name(service.effect()))
+                .with("attributes", service.attributes());
+    }
+
+    private static JsonWriter.Fields quorum(QuorumMargin quorum) {
+        return JsonWriter.object()
+                .with("before", managers(quorum.before()))
+                .with("lowest", managers(quorum.lowest()))
+                .with("step", quorum.step().orElse(null));
+    }
+
+    private static JsonWriter.Fields managers(QuorumMargin.ManagerCount count) {
+        return JsonWriter.object()
+                .with("managers", count.managers())
+                .with("reachable", count.reachable())
+                .with("margin", count.margin());
+    }
+
+    private static JsonWriter.Fields loss(PermanentLoss loss) {
+        return JsonWriter.object()
+                .with("address", loss.address().toString())
+                .with("kind", name(loss.kind()))
+                .with("volumes", loss.volumes());
+    }
+
+    private static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,204 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.impact.PermanentLoss;
+import io.skep.cli.impact.PlanImpact;
+import io.skep.cli.impact.PlanImpact.Drain;
+import io.skep.cli.impact.QuorumMargin;
+import io.skep.cli.impact.ServiceImpact;
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.ControlCharacters;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Puts the impact of a plan into words, which the text, HTML and Markdown views share. */
+public final class ImpactView {
+
+    private static final int MAX_NAMES = 8;
+
+    /** Fewer like batches than this are listed one by one. */
+    private static final int SHORTEST_RUN = 5;
+
+    private ImpactView() {}
+
+    /**
+     * One aspect of the impact. The heading is skep's own text.
+     *
+     * @param severe whether the aspect deserves a warning color
+     */
+    public record Topic(String heading, boolean severe, List<Item> items) {}
+
+    /**
+     * One line of a topic. Only {@code subject} holds the user's text.
+     *
+     * @param position the number of a batch or a range of numbers; empty in a topic without an order
+     */
+    public record Item(String position, String subject, String note) {
+
+        private Item(String subject, String note) {
+            this("", ControlCharacters.escapeName(subject), note);
+        }
+    }
+
+    /** Returns the impact section with an empty line after it, or nothing if there is nothing to say. */
+    static String render(Plan plan, AnsiStyle style, PlanDetail detail) {
+        List<Topic> topics = topics(plan, detail);
+        if (topics.isEmpty()) {
+            return "";
+        }
+        StringBuilder out = new StringBuilder(style.bold("Impact")).append("\n\n");
+        for (Topic topic : topics) {
+            String heading = topic.heading() + (topic.items().isEmpty() ? "." : ":");
+            out.append("  ")
+                    .append(topic.severe() ? style.red(heading) : heading)
+                    .append('\n');
+            for (Item item : topic.items()) {
+                out.append("    ")
+                        .append(item.position().isEmpty() ? "" : item.position() + ". ")
+                        .append(item.subject())
+                        .append(item.note().isEmpty() ? "" : style.faint("  (" + item.note() + ")"))
+                        .append('\n');
+            }
+        }
+        return out.append('\n').toString();
+    }
+
+    /** Returns the topics. There are none for a plan that only adds resources and has no impact. */
+    public static List<Topic> topics(Plan plan, PlanDetail detail) {
+        PlanImpact impact = PlanImpact.of(plan);
+        if (impact.isEmpty()) {
+            PlanSummary summary = PlanSummary.of(plan);
+            return plan.steps().isEmpty() || summary.change() + summary.destroy() == 0
+                    ? List.of()
+                    : List.of(new Topic(
+                            "No node is drained, no service restarts, and no data is lost", false, List.of()));
+        }
+        List<Topic> topics = new ArrayList<>(List.of(
+                new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
+                new Topic("Engines restarted without a drain", true, addresses(impact.undrainedRestarts(), "")),
+                new Topic("Services that restart or stop", false, services(impact.services()))));
+        topics.removeIf(topic -> topic.items().isEmpty());
+        impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
+        topics.add(
+                impact.losses().isEmpty()
+                        ? new Topic("Nothing is lost for good", false, List.of())
+                        : new Topic("Lost for good", true, losses(impact.losses())));
+        return topics;
+    }
+
+    private static List<Item> drains(List<List<Drain>> batches, boolean full) {
+        List<Item> items = new ArrayList<>();
+        int start = 0;
+        while (start < batches.size()) {
+            List<Drain> batch = batches.get(start);
+            int end = start + 1;
+            while (!full
+                    && end < batches.size()
+                    && batches.get(end).size() == batch.size()
+                    && purposes(batches.get(end)).equals(purposes(batch))) {
+                end++;
+            }
+            int length = end - start < SHORTEST_RUN ? 1 : end - start;
+            List<String> names = batches.subList(start, start + length).stream()
+                    .flatMap(List::stream)
+                    .map(drain -> ControlCharacters.escapeName(drain.node().label()))
+                    .toList();
+            String pace = length == 1 ? "" : "; " + names.size() + " nodes, " + batch.size() + " at a time";
+            String position = (start + 1) + (length == 1 ? "" : "-" + (start + length));
+            items.add(new Item(position, full ? String.join(", ", names) : abbreviate(names), purposes(batch) + pace));
+            start += length;
+        }
+        return items;
+    }
+
+    private static String abbreviate(List<String> names) {
+        return names.size() <= MAX_NAMES
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_NAMES - 2)) + ", " + (names.size() - MAX_NAMES + 1) + " more, "
+                        + names.getLast();
+    }
+
+    private static String purposes(List<Drain> batch) {
+        return batch.stream()
+                .map(Drain::purpose)
+                .distinct()
+                .sorted()
+                .map(purpose -> switch (purpose) {
+                    case RESTART -> "engine restart";
+                    case REPLACE -> "replacement";
+                    case REMOVE -> "removal";
+                    case AVAILABILITY -> "stays drained";
+                })
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<Item> services(List<ServiceImpact> services) {
+        Map<String, List<Address>> byNote = new LinkedHashMap<>();
+        services.stream().sorted(Comparator.comparing(ServiceImpact::effect)).forEach(service -> {
+            String note = switch (service.effect()) {
+                case REMOVE -> "removed";
+                case REPLACE -> "replaced, and down in between";
+                case RESTART -> "rolling update: " + String.join(", ", service.attributes());
+                case RELOCATE -> "only tasks that break the new constraints";
+                case RESCHEDULE -> "only tasks on those nodes";
+            };
+            byNote.computeIfAbsent(note, _ -> new ArrayList<>()).add(service.service());
+        });
+        return byNote.entrySet().stream()
+                .flatMap(entry -> addresses(entry.getValue(), entry.getKey()).stream())
+                .toList();
+    }
+
+    private static Topic quorum(QuorumMargin quorum) {
+        QuorumMargin.ManagerCount lowest = quorum.lowest();
+        String meaning = switch (Integer.signum(lowest.margin())) {
+            case -1 -> "the swarm has no quorum";
+            case 0 -> "no other manager may fail";
+            default -> lowest.margin() + " more may fail";
+        };
+        String heading = "Lowest quorum margin is " + lowest.margin() + " (" + lowest.reachable() + " of "
+                + lowest.managers() + " managers reachable; " + meaning + ")";
+        List<Item> items = quorum.step().stream()
+                .map(step -> new Item(step, "down from " + quorum.before().margin() + " at this step"))
+                .toList();
+        return new Topic(heading, lowest.margin() < 0, items);
+    }
+
+    private static List<Item> losses(List<PermanentLoss> losses) {
+        List<Item> items = new ArrayList<>();
+        for (PermanentLoss.Kind kind : PermanentLoss.Kind.values()) {
+            List<PermanentLoss> ofKind =
+                    losses.stream().filter(loss -> loss.kind() == kind).toList();
+            String note = switch (kind) {
+                case HOST ->
+                    ofKind.size() == 1 ? "the machine and its disks" : ofKind.size() + " machines and their disks";
+                case LOCAL_VOLUMES -> "any data in these local volumes on those machines";
+                case VOLUME -> "the data";
+                case SECRET -> "the value, unless you have a copy";
+                case SWARM -> "its Raft data, certificate authority and join tokens";
+            };
+            if (kind == PermanentLoss.Kind.LOCAL_VOLUMES) {
+                ofKind.forEach(loss ->
+                        items.add(new Item(loss.address() + ": " + String.join(", ", loss.volumes()), note)));
+            } else {
+                items.addAll(
+                        addresses(ofKind.stream().map(PermanentLoss::address).toList(), note));
+            }
+        }
+        return items;
+    }
+
+    /** Returns an item for each line of the list, with the note on the last. */
+    private static List<Item> addresses(List<Address> addresses, String note) {
+        List<String> lines = addresses.isEmpty() ? List.of() : AddressList.lines(addresses);
+        return IntStream.range(0, lines.size())
+                .mapToObj(index -> new Item(lines.get(index), index == lines.size() - 1 ? note : ""))
+                .toList();
+    }
+}

@@ -1,0 +1,197 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.resource.Address;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the impact section and the grouping of identical changes, on three managers and six workers. */
+class PlanImpactTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            engine "all" { version = "27.5" }
+            host "manager" {
+              for_each = toset(["alpha", "bravo", "charlie"])
+              driver "simulated" {}
+              engine { profile = engine.all }
+              swarm  { role = "manager" }
+            }
+            host "worker" {
+              count = 6
+              driver "simulated" {}
+              engine { profile = engine.all }
+              swarm  { role = "worker" }
+            }
+            swarm {
+              upgrade {
+                batch  = 2
+                canary = ["worker-3"]
+              }
+            }
+            service "web" {
+              image    = "nginx:1.27"
+              replicas = 2
+            }
+            service "db" {
+              image       = "postgres:17"
+              constraints = ["node.role==worker"]
+              mount {
+                source = "data"
+                target = "/data"
+              }
+            }
+            service "admin" {
+              image       = "admin:1"
+              constraints = ["node.role==manager"]
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace clock = new FakePace();
+    private SimulatedWorld fleet = SimulatedWorld.inMemory(Path.of(""), clock, Fate.KIND);
+
+    @BeforeEach
+    void create_the_swarm() throws IOException {
+        fleet.close();
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        assertThat(run("apply", "-auto-approve")).doesNotContain("Impact");
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void an_upgrade_lists_the_drains_in_the_order_of_the_apply() throws IOException {
+        assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-out=next.plan"))
+                .contains("""
+                Impact
+
+                  Nodes drained, in this order:
+                    1. worker-3  (engine restart)
+                    2. worker-0, worker-1  (engine restart)
+                    3. worker-2, worker-4  (engine restart)
+                    4. worker-5  (engine restart)
+                    5. bravo  (engine restart)
+                    6. charlie  (engine restart)
+                    7. alpha  (engine restart)
+                  Services that restart or stop:
+                    service.admin, service.db, service.web  (only tasks on those nodes)
+                  Lowest quorum margin is 0 (2 of 3 managers reachable; no other manager may fail):
+                """, "on bravo  (down from 1 at this step)\n  Nothing is lost for good.\n\nPlan: 0 to add");
+
+        JsonNode impact =
+                JsonMapper.shared().readTree(run("show", "-json", "next.plan")).path("impact");
+        assertThat(impact.at("/quorum/lowest").toString()).isEqualTo("{\"managers\":3,\"reachable\":2,\"margin\":0}");
+        assertThat(run("plan", "-json")).contains("\"impact\":" + impact);
+        assertThat(run("apply", "-parallelism=1", "next.plan"))
+                .containsSubsequence(impact.path("drains").findValuesAsString("address").stream()
+                        .map(node -> "Drain " + Address.parse(node).label() + " before")
+                        .toList());
+    }
+
+    @Test
+    void identical_changes_are_shown_once_unless_full_is_given() throws IOException {
+        String upgrade = TOPOLOGY.replace("27.5", "28.5").replace("batch  = 2", "batch  = 1");
+
+        assertThat(plan(upgrade))
+                .contains(
+                        """
+                          # 9 engines will be updated in place:
+                          #   engine.manager["alpha", "bravo", "charlie"], engine.worker[0..5]
+                          ~ engine "*" {
+                        """, "# 9 nodes will be updated in place:", "<its engine>, which changes version", "add -full")
+                .contains("1-9. worker-3, worker-0, worker-1, worker-2, worker-4, worker-5, 2 more, alpha"
+                        + "  (engine restart; 9 nodes, 1 at a time)");
+        assertThat(plan(upgrade, "-full"))
+                .contains("# engine.worker[5] will be updated in place", "8. charlie  (engine restart)")
+                .doesNotContain("9 engines", "add -full");
+    }
+
+    @Test
+    void a_change_that_differs_stays_out_of_the_group() throws IOException {
+        String labels = "{\n role = \"worker\"\n labels = { rack = count.index == 2 ? \"b\" : \"a\" }\n}";
+
+        assertThat(plan(TOPOLOGY.replace("{ role = \"worker\" }", labels)))
+                .contains("#   node.worker[0..1, 3..5]\n", "# node.worker[2] will be updated in place");
+    }
+
+    @Test
+    void removing_a_worker_loses_its_disks_and_local_volumes() throws IOException {
+        assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5"))).contains("""
+                    1. worker-5  (removal)
+                  Services that restart or stop:
+                    service.db, service.web  (only tasks on those nodes)
+                  Lowest quorum margin is 1 (3 of 3 managers reachable; 1 more may fail).
+                  Lost for good:
+                    host.worker[5]  (the machine and its disks)
+                    service.db: data  (any data in these local volumes on those machines)
+                """);
+    }
+
+    @Test
+    void only_changes_to_tasks_restart_a_service() throws IOException {
+        assertThat(plan(TOPOLOGY.replace("replicas = 2", "replicas = 3")))
+                .contains("No node is drained, no service restarts, and no data is lost.");
+        assertThat(plan(TOPOLOGY.replace("nginx:1.27", "nginx:1.28")
+                        .replace("node.role==worker", "node.role!=manager")
+                        .replace("\"admin:1\"", "\"admin:1\"\nmode = \"global\"")))
+                .contains("""
+                            service.admin  (replaced, and down in between)
+                            service.web  (rolling update: image)
+                            service.db  (only tasks that break the new constraints)
+                        """);
+    }
+
+    @Test
+    void a_replaced_manager_lowers_the_margin_and_a_partial_plan_states_none() throws IOException {
+        assertThat(plan(TOPOLOGY, "-replace=host.manager[\"bravo\"]"))
+                .contains("1. bravo  (replacement)", "Lowest quorum margin is 0 (2 of 2 managers reachable");
+        assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-target=engine.worker[0]"))
+                .contains("Impact", "worker")
+                .doesNotContain("quorum margin");
+    }
+
+    @Test
+    void a_manager_that_is_down_does_not_count_toward_the_margin() throws IOException {
+        fleet.vanish("charlie");
+
+        assertThat(plan(TOPOLOGY.replace("nginx:1.27", "nginx:1.28"))).contains("Lowest quorum margin is 0 (2 of ");
+    }
+
+    @Test
+    void a_teardown_loses_the_swarm() throws IOException {
+        assertThat(plan(TOPOLOGY, "-destroy"))
+                .contains(
+                        "host.manager[\"alpha\", \"bravo\", \"charlie\"], host.worker[0..5]  (9 machines and their disks)")
+                .contains("swarm.cluster  (its Raft data", "service.admin, service.db, service.web  (removed)")
+                .doesNotContain("quorum margin");
+    }
+
+    private String plan(String topology, String... flags) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), topology);
+        return run(Stream.concat(Stream.of("plan"), Stream.of(flags)).toArray(String[]::new));
+    }
+
+    private String run(String... arguments) {
+        SimulatedSkep.Left result = new SimulatedSkep(directory, fleet, clock).type(arguments);
+        assertThat(result.exit()).as(result.err()).isZero();
+        return result.out();
+    }
+}
