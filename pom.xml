@@ -650,6 +650,8 @@
                   <ignoredNonTestScopedDependencies>
                     <!-- The classes of Amazon's SDK that are used extend some of it. -->
                     <dependency>software.amazon.awssdk:utils</dependency>
+                    <!-- Only the tests of cli use it, but test scope there would hide it from swarm at run time. -->
+                    <dependency>com.networknt:json-schema-validator</dependency>
                     <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                   </ignoredNonTestScopedDependencies>
                 </configuration>

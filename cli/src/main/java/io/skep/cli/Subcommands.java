@@ -37,6 +37,7 @@ import io.skep.cli.command.tools.ConsoleCommand;
 import io.skep.cli.command.tools.ExplainCommand;
 import io.skep.cli.command.tools.FmtCommand;
 import io.skep.cli.command.tools.MachineStubCommand;
+import io.skep.cli.command.tools.SchemaCommand;
 import io.skep.cli.command.tools.TestCommand;
 import io.skep.cli.command.workflow.ApplyCommand;
 import io.skep.cli.command.workflow.DestroyCommand;
@@ -96,6 +97,7 @@ final class Subcommands {
                     "Write a topology",
                     List.of(
                             new Subcommand("explain", ExplainCommand::new),
+                            new Subcommand("schema", SchemaCommand::new),
                             new Subcommand("fmt", FmtCommand::new),
                             new Subcommand("test", TestCommand::new),
                             new Subcommand("console", ConsoleCommand::new),

@@ -16,7 +16,8 @@ final class TerraformEnvironment {
             Set.of("TF_WORKSPACE", "TF_CLI_ARGS", "TF_HTTP_USERNAME", "TF_HTTP_PASSWORD");
 
     /** Commands that use neither a state nor variables. */
-    private static final Set<String> UNAFFECTED_COMMANDS = Set.of("version", "completion", "fmt", "explain", "init");
+    private static final Set<String> UNAFFECTED_COMMANDS =
+            Set.of("version", "completion", "fmt", "explain", "schema", "init");
 
     private TerraformEnvironment() {}
 

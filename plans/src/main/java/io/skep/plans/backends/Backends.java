@@ -33,6 +33,11 @@ public final class Backends {
 
     private Backends() {}
 
+    /** Returns the remote backend types. */
+    public static List<BackendType> types() {
+        return TYPES;
+    }
+
     /**
      * Creates the state store of a topology: a local one unless the settings name a remote backend.
      *

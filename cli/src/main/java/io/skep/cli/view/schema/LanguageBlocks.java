@@ -1,0 +1,126 @@
+package io.skep.cli.view.schema;
+
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+
+import io.skep.plans.backends.remote.BackendType;
+import io.skep.plans.expiry.Expiry;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+
+/** Describes the blocks that the language itself defines. Their readers work on syntax, and have no schema to export. */
+final class LanguageBlocks {
+
+    private static final Type TEXT = new Type.Text();
+    private static final Type TEXTS = new Type.ListOf(TEXT, true);
+    private static final Type BOOL = new Type.Bool();
+    private static final Type ANY = new Type.Anything();
+
+    private static final Attribute DESCRIPTION = optional("description", TEXT, "Documentation for readers.");
+    private static final Attribute DEPENDS_ON = optional("depends_on", TEXTS, "Resources or modules that come first.");
+    private static final Attribute FOR_EACH =
+            optional("for_each", ANY, "A map or a set of strings. Declares one instance for each element.");
+    private static final Attribute SENSITIVE =
+            defaulted("sensitive", BOOL, Values.bool(false), "Whether the value is never shown or stored.");
+
+    /** The arguments that every resource block and module takes. */
+    static final List<Attribute> META_ARGUMENTS =
+            List.of(optional("count", new Type.Number(true), "The number of instances."), FOR_EACH, DEPENDS_ON);
+
+    private static final Schema CONDITION = Schema.of(
+            required("condition", BOOL, "An expression that must be true."),
+            required("error_message", TEXT, "The message to show if the condition is false."));
+
+    static final Schema LIFECYCLE = Schema.of(
+                    optional("prevent_destroy", BOOL, "Whether to refuse a plan that destroys the resource."),
+                    optional("create_before_destroy", BOOL, "Whether a replacement is created first."),
+                    optional("ignore_changes", TEXTS, "Attributes whose changes are ignored, or \"all\"."),
+                    optional(
+                            "replace_triggered_by",
+                            TEXTS,
+                            "Resources or attributes whose change replaces this resource."))
+            .withBlock("precondition", false, true, CONDITION)
+            .withBlock("postcondition", false, true, CONDITION);
+
+    static final Schema DYNAMIC = Schema.of(
+            required("for_each", ANY, "A list, set or map. Generates one block for each element."),
+            optional("iterator", TEXT, "The name of the current element. Default: the type of the block."),
+            optional("labels", TEXTS, "The labels of each generated block."));
+
+    static final Schema VARIABLE = Schema.of(
+                    optional("type", TEXT, "The type constraint, such as string or list(number)."),
+                    optional("default", ANY, "The value to use if none is given."),
+                    DESCRIPTION,
+                    SENSITIVE,
+                    defaulted("nullable", BOOL, Values.bool(true), "Whether the value may be null."))
+            .withBlock("validation", false, true, CONDITION);
+
+    static final Schema OUTPUT = Schema.of(required("value", ANY, "The value."), DESCRIPTION, SENSITIVE, DEPENDS_ON)
+            .withBlock("precondition", false, true, CONDITION);
+
+    static final Schema MODULE =
+            Schema.of(required("source", TEXT, "The module's directory.")).withAttributes(META_ARGUMENTS);
+
+    static final Schema POLICY = CONDITION.withAttributes(List.of(
+            DESCRIPTION,
+            defaulted(
+                    "enforcement",
+                    new Type.OneOf(List.of("mandatory", "advisory")),
+                    Values.text("mandatory"),
+                    "Whether a violation stops the plan or only warns.")));
+
+    static final Schema CHECK = Schema.EMPTY.withBlock("assert", true, true, CONDITION);
+
+    static final Schema MOVED =
+            Schema.of(required("from", TEXT, "The previous address."), required("to", TEXT, "The new address."));
+
+    static final Schema REMOVED = Schema.of(required("from", TEXT, "The address that leaves the topology."))
+            .withBlock(
+                    "lifecycle",
+                    false,
+                    false,
+                    Schema.of(required("destroy", BOOL, "Whether to destroy the resource, or only forget it.")));
+
+    static final Schema IMPORT = Schema.of(
+            required("to", TEXT, "The address of the resource."),
+            required("id", TEXT, "The ID or name of the existing object."),
+            FOR_EACH);
+
+    private static final Schema KEY = Schema.of(
+            optional("passphrase", TEXT, "The passphrase, from a sensitive variable."),
+            optional("passphrase_file", TEXT, "A file that holds the passphrase."),
+            optional("program", TEXTS, "A command that prints the key."));
+
+    private LanguageBlocks() {}
+
+    /** Returns the schema of the {@code skep} block. */
+    static Schema settings(List<BackendType> backends) {
+        Schema state = Schema.EMPTY.withBlock(
+                "encryption",
+                false,
+                false,
+                KEY.withAttributes(List.of(optional("enforced", BOOL, "Whether to fail if there is no key.")))
+                        .withBlock("fallback", false, true, KEY));
+        for (BackendType backend : backends) {
+            String meaning = "A setting of the " + backend.name() + " backend. See docs/guides/state.md.";
+            List<Attribute> attributes = backend.attributes().stream()
+                    .sorted()
+                    .map(name -> backend.requiredAttributes().contains(name)
+                            ? required(name, TEXT, meaning)
+                            : optional(name, TEXT, meaning))
+                    .toList();
+            state = state.withBlock(backend.name(), false, false, Schema.EMPTY.withAttributes(attributes));
+        }
+        return Schema.of(
+                        optional("name", TEXT, "The topology's name. Default: the name of its directory."),
+                        optional(
+                                Expiry.EXPIRES_AFTER,
+                                new Type.Duration(),
+                                "How long after the first apply the cluster expires."))
+                .withBlock("state", false, false, state);
+    }
+}

@@ -1,0 +1,178 @@
+package io.skep.cli.view.schema;
+
+import static io.skep.cli.view.schema.ValueJsonSchema.anyOf;
+import static io.skep.cli.view.schema.ValueJsonSchema.object;
+import static io.skep.cli.view.schema.ValueJsonSchema.ofType;
+import static io.skep.cli.view.schema.ValueJsonSchema.reference;
+
+import io.skep.plans.backends.remote.BackendType;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.schema.Alias;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Labels;
+import io.skep.plans.schema.Nested;
+import io.skep.plans.schema.Schema;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Renders a JSON Schema for YAML and JSON topologies. It uses draft-07, the latest that editors support in full. Each
+ * block's body is a definition that is named like the argument of {@code skep explain}.
+ */
+public final class TopologyJsonSchema {
+
+    private static final String COMMENT = "//";
+    private static final String IDENTIFIER = "^[A-Za-z_\\u0080-\\uffff][-\\w\\u0080-\\uffff]*$";
+
+    private final ObjectNode definitions = object();
+
+    private TopologyJsonSchema() {}
+
+    /** Returns the schema as an indented JSON document. */
+    public static String render(List<BlockType> blocks, List<BackendType> backends) {
+        return JsonMapper.shared()
+                .writerWithDefaultPrettyPrinter()
+                .with(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .writeValueAsString(new TopologyJsonSchema().document(blocks, backends));
+    }
+
+    private ObjectNode document(List<BlockType> blocks, List<BackendType> backends) {
+        definitions.set(ValueJsonSchema.EXPRESSION, ValueJsonSchema.expression());
+        ObjectNode root = body("topology", Schema.EMPTY, false).withObjectProperty("properties");
+        builtIn(root, "skep", LanguageBlocks.settings(backends), false, "The topology's name and state settings.");
+        builtIn(root, "variable", LanguageBlocks.VARIABLE, true, "Input variables, by name.");
+        root.set("locals", oneOrMore(ofType("object")).put("description", "Named values, used as local.NAME."));
+        builtIn(root, "output", LanguageBlocks.OUTPUT, true, "Values to show after an apply, by name.");
+        builtIn(root, "module", LanguageBlocks.MODULE, true, "Module calls, by name. Other keys set variables.");
+        definitions.withObjectProperty("module").put("additionalProperties", true);
+        builtIn(root, "policy", LanguageBlocks.POLICY, true, "Rules that every plan must satisfy, by name.");
+        builtIn(root, "check", LanguageBlocks.CHECK, true, "Assertions that only warn, by name.");
+        builtIn(root, "moved", LanguageBlocks.MOVED, false, "Resources that have a new address.");
+        builtIn(root, "removed", LanguageBlocks.REMOVED, false, "Resources that leave the topology.");
+        builtIn(root, "import", LanguageBlocks.IMPORT, false, "Existing objects to bring under management.");
+        body("lifecycle", LanguageBlocks.LIFECYCLE, false)
+                .withArray("/properties/ignore_changes/anyOf")
+                .add(object().put("const", "all"));
+        for (BlockType block : blocks) {
+            body(block.name(), block.schema().withAttributes(LanguageBlocks.META_ARGUMENTS), true)
+                    .withObjectProperty("properties")
+                    .set(
+                            "lifecycle",
+                            atMostOne(reference("lifecycle"))
+                                    .put("description", "How the resource may be changed and replaced."));
+            ObjectNode body = reference(block.name());
+            root.set(block.name(), explained(block.hasLabel() ? byName(body) : atMostOne(body), block.name()));
+        }
+        ObjectNode document = object().put("$schema", "http://json-schema.org/draft-07/schema#")
+                .put("title", "skep topology");
+        document.setAll(oneOrMore(reference("topology")));
+        return document.set("definitions", definitions);
+    }
+
+    private void builtIn(ObjectNode root, String name, Schema schema, boolean named, String description) {
+        body(name, schema, false);
+        root.set(name, (named ? byName(reference(name)) : oneOrMore(reference(name))).put("description", description));
+    }
+
+    /** Adds the definition of a block's body and those of its nested blocks, and returns the former. */
+    private ObjectNode body(String path, Schema schema, boolean allowsDynamic) {
+        ObjectNode body = definitions.putObject(path).put("type", "object");
+        ObjectNode properties = body.putObject("properties");
+        for (Attribute attribute : schema.attributes()) {
+            properties.set(attribute.name(), ValueJsonSchema.of(attribute));
+            List<String> names = new ArrayList<>(List.of(attribute.name()));
+            for (Alias alias : schema.aliases()) {
+                if (alias.attribute().equals(attribute.name())) {
+                    body.withObjectProperty("patternProperties")
+                            .set("^" + alias.name().replace("-", "[-_]") + "$", ValueJsonSchema.of(alias, attribute));
+                    names.addAll(List.of(alias.name(), alias.name().replace('-', '_')));
+                }
+            }
+            if (attribute.required()) {
+                requireAny(body, names);
+            }
+        }
+        ObjectNode generated = object();
+        for (Nested nested : schema.blocks()) {
+            String nestedPath = path + "." + nested.name();
+            ObjectNode content = ofType("object");
+            if (nested.labelled().isEmpty()) {
+                body(nestedPath, nested.schema(), allowsDynamic);
+                content = reference(nestedPath);
+                ObjectNode value = nested.repeated() ? oneOrMore(content) : atMostOne(content);
+                properties.set(nested.name(), allowsDynamic ? explained(value, nestedPath) : value);
+            } else {
+                properties.set(nested.name(), explained(labeled(nestedPath, nested.labelled()), nestedPath));
+            }
+            if (allowsDynamic) {
+                generated.set(nested.name(), dynamic("dynamic." + nestedPath, content));
+            }
+            if (nested.required()) {
+                requireAny(body, allowsDynamic ? List.of(nested.name(), "dynamic") : List.of(nested.name()));
+            }
+        }
+        if (!generated.isEmpty()) {
+            properties.set(
+                    "dynamic",
+                    oneOrMore(closed(generated)).put("description", "Nested blocks generated from a collection."));
+        }
+        properties.putObject(COMMENT).put("description", "A comment.");
+        return body.put("additionalProperties", false);
+    }
+
+    /** Returns the schema of a block whose label selects its body. An expression may compute both. */
+    private ObjectNode labeled(String path, Labels labels) {
+        ObjectNode byLabel = object();
+        for (String label : labels.names()) {
+            body(path + "." + label, labels.schema(label).orElseThrow(), true);
+            byLabel.set(label, explained(atMostOne(reference(path + "." + label)), path + "." + label));
+        }
+        definitions.set(path, closed(byLabel).put("minProperties", 1).put("maxProperties", 1));
+        ObjectNode schema = atMostOne(reference(path));
+        schema.withArrayProperty("anyOf").add(reference(ValueJsonSchema.EXPRESSION));
+        return schema;
+    }
+
+    private ObjectNode dynamic(String path, ObjectNode content) {
+        ObjectNode body = body(path, LanguageBlocks.DYNAMIC, false);
+        body.withObjectProperty("properties").set("content", atMostOne(content));
+        requireAny(body, List.of("content"));
+        return oneOrMore(reference(path));
+    }
+
+    private static void requireAny(ObjectNode body, List<String> names) {
+        if (names.size() == 1) {
+            body.withArrayProperty("required").add(names.getFirst());
+        } else {
+            ArrayNode alternatives = body.withArrayProperty("allOf").addObject().putArray("anyOf");
+            names.forEach(name -> alternatives.addObject().putArray("required").add(name));
+        }
+    }
+
+    private static ObjectNode byName(ObjectNode body) {
+        return oneOrMore(ofType("object")
+                .set("propertyNames", object().put("pattern", IDENTIFIER))
+                .set("additionalProperties", atMostOne(body)));
+    }
+
+    private static ObjectNode closed(ObjectNode properties) {
+        return ofType("object").set("properties", properties).put("additionalProperties", false);
+    }
+
+    /** Wherever a mapping stands for a block, a list stands for several. */
+    private static ObjectNode oneOrMore(ObjectNode mapping) {
+        return anyOf(List.of(mapping, ofType("array").set("items", mapping)));
+    }
+
+    private static ObjectNode atMostOne(ObjectNode mapping) {
+        return anyOf(List.of(mapping, ofType("array").set("items", mapping).put("maxItems", 1)));
+    }
+
+    private static ObjectNode explained(ObjectNode schema, String path) {
+        return schema.put("description", "For the fields, run: skep explain " + path);
+    }
+}
