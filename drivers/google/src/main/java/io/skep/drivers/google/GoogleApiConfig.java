@@ -28,6 +28,7 @@ import com.google.cloud.compute.v1.ZoneOperationsClient;
 import com.google.cloud.compute.v1.ZoneOperationsSettings;
 import com.google.cloud.compute.v1.ZonesClient;
 import com.google.cloud.compute.v1.ZonesSettings;
+import io.skep.drivers.google.log.GoogleCallLog;
 import io.skep.plans.apply.Pace;
 import java.io.IOException;
 import java.io.UncheckedIOException;

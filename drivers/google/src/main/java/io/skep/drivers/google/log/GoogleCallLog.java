@@ -1,4 +1,4 @@
-package io.skep.drivers.google;
+package io.skep.drivers.google.log;
 
 import com.google.api.client.http.HttpResponseException;
 import com.google.api.gax.httpjson.ApiMethodDescriptor;
@@ -13,9 +13,9 @@ import io.skep.plans.log.DebugLog;
 import java.util.Optional;
 
 /** Writes each call of Google's SDK clients to the {@link DebugLog}. */
-record GoogleCallLog(String host) implements HttpJsonClientInterceptor {
+public record GoogleCallLog(String host) implements HttpJsonClientInterceptor {
 
-    static GoogleCallLog forEndpoint(Optional<String> endpoint) {
+    public static GoogleCallLog forEndpoint(Optional<String> endpoint) {
         return new GoogleCallLog(
                 endpoint.map(url -> url.replaceFirst("^(\\w+://)?([^/]*@)?", "").replaceFirst("(:\\d+)?(/.*)?$", ""))
                         .orElse("compute.googleapis.com"));
