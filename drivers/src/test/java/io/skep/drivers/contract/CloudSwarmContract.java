@@ -32,34 +32,6 @@ public abstract class CloudSwarmContract {
                 content: |
             """ + USER_DATA.indent(6);
 
-    private static final String TOPOLOGY = """
-            skep { name = "shop" }
-
-            archive "web" {
-              file  = "web.tar"
-              build = ["sh", "%s/examples/images/make-image.sh", "web.tar", "web:1", "busybox-static"]
-            }
-
-            host "node" {
-              for_each = toset(["manager", "worker"])
-              driver "%s" {
-                %s
-                user_data = file("${each.key}.user-data")
-              }
-              engine { preload = [archive.web.file] }
-              swarm { role = each.key }
-            }
-
-            swarm {}
-
-            service "web" {
-              image             = "web:1"
-              mode              = "global"
-              args              = ["sleep", "100000"]
-              stop_grace_period = "1s"
-            }
-            """;
-
     @TempDir
     private Path directory;
 
@@ -105,8 +77,7 @@ public abstract class CloudSwarmContract {
         boolean cloudInit = firstBoot().equals(LabGuests.CLOUD_INIT);
         Files.writeString(directory.resolve("manager.user-data"), USER_DATA);
         Files.writeString(directory.resolve("worker.user-data"), cloudInit ? CLOUD_CONFIG : USER_DATA);
-        Files.writeString(
-                directory.resolve("main.hcl"), TOPOLOGY.formatted(System.getProperty("skep.home"), driver, settings));
+        Files.writeString(directory.resolve("main.hcl"), topology());
         try (LabGuests guests = new LabGuests(Files.createDirectory(directory.resolve("guests")), firstBoot());
                 MockCloud cloud = openCloud()) {
             cloud.runMachinesOn(guests);
@@ -134,6 +105,36 @@ public abstract class CloudSwarmContract {
             assertThat(cloud.objects()).isZero();
             assertThat(guests.firstBoots()).isEmpty();
         }
+    }
+
+    private String topology() {
+        return """
+                skep { name = "shop" }
+
+                archive "web" {
+                  file  = "web.tar"
+                  build = ["sh", "%s/examples/images/make-image.sh", "web.tar", "web:1", "busybox-static"]
+                }
+
+                host "node" {
+                  for_each = toset(["manager", "worker"])
+                  driver "%s" {
+                    %s
+                    user_data = file("${each.key}.user-data")
+                  }
+                  engine { preload = [archive.web.file] }
+                  swarm { role = each.key }
+                }
+
+                swarm {}
+
+                service "web" {
+                  image             = "web:1"
+                  mode              = "global"
+                  args              = ["sleep", "100000"]
+                  stop_grace_period = "1s"
+                }
+                """.formatted(System.getProperty("skep.home"), driver, settings);
     }
 
     private static void assertConverged(LabGuests guests) {
