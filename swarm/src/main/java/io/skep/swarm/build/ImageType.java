@@ -165,7 +165,7 @@ public final class ImageType implements ResourceType {
 
     /** The name is known in the plan, unless an argument is unknown or an archive has yet to be read. */
     @Override
-    public Entries plannedOutputs(Change change, Observed observed, SecretDigest digests) {
+    public Entries plannedOutputs(Change change, Observed observed, String lineage) {
         ImageOutputs built = ImageOutputs.of(observed);
         ImageSpec spec = new ImageSpec(desiredSpec(change));
         boolean archivesKnown = change instanceof Change.Update update
@@ -173,7 +173,9 @@ public final class ImageType implements ResourceType {
                         .noneMatch(difference -> difference.path().equals(ImageSchema.PRELOAD))
                 : spec.preload().isEmpty();
         Optional<ImageName> name = spec.name(
-                        spec.preload().isEmpty() ? "" : built.preloadDigest(), built.revisionAfter(change), digests)
+                        spec.preload().isEmpty() ? "" : built.preloadDigest(),
+                        built.revisionAfter(change),
+                        new SecretDigest(lineage))
                 .filter(_ -> archivesKnown);
         return Entries.of(Map.of(
                 ImageOutputs.NAME,

@@ -1,7 +1,6 @@
 package io.skep.plans.core.model;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -150,8 +149,10 @@ public interface ResourceType {
     /**
      * Returns the outputs that follow from a create, update or replacement alone, so that the plan can show them to
      * dependents. An output that is {@code Value.NOTHING} is known only after apply. Has no side effects.
+     *
+     * @param lineage the state's lineage, which salts digests of secrets
      */
-    default Entries plannedOutputs(Change change, Observed observed, SecretDigest digests) {
+    default Entries plannedOutputs(Change change, Observed observed, String lineage) {
         return Entries.NONE;
     }
 

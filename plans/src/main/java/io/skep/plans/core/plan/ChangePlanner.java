@@ -3,7 +3,6 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
-import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
@@ -66,7 +65,6 @@ final class ChangePlanner {
 
     /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
     void plan(List<Address> order) {
-        SecretDigest digests = new SecretDigest(inputs.state().lineage());
         for (Address address : order) {
             inputs.desired(address).ifPresent(resource -> {
                 Entries spec = applyIgnoreChanges(address, deferredValues.resolveKnown(resource.spec()));
@@ -77,7 +75,12 @@ final class ChangePlanner {
                 changes.put(address, change);
                 if (!(change instanceof Change.NoOp)) {
                     Observed observed = inputs.observed().getOrDefault(address, new Observed.Absent());
-                    plannedOutputs.put(address, inputs.types().of(address).plannedOutputs(change, observed, digests));
+                    plannedOutputs.put(
+                            address,
+                            inputs.types()
+                                    .of(address)
+                                    .plannedOutputs(
+                                            change, observed, inputs.state().lineage()));
                 }
                 checkLifecycle(address, change);
             });
