@@ -67,7 +67,10 @@ class HostLifecycleTest {
                 .containsExactlyInAnyOrder(
                         Address.of("host", "old"),
                         Address.of("engine", "old"),
+                        Address.of("firewall", "old"),
+                        Address.of("firewall_member", "old"),
                         Address.of("node", "old"),
+                        Address.of("node_images", "old"),
                         Address.of("legacy_swarm", "old"));
     }
 }

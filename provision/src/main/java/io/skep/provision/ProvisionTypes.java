@@ -14,6 +14,10 @@ import io.skep.provision.engine.rules.CloudMtuWarning;
 import io.skep.provision.engine.rules.DataRootWarning;
 import io.skep.provision.engine.rules.EngineRestartWarnings;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
+import io.skep.provision.firewall.ClosedPortWarning;
+import io.skep.provision.firewall.FirewallBlock;
+import io.skep.provision.firewall.FirewallType;
+import io.skep.provision.firewall.MemberType;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ClientType;
@@ -31,9 +35,15 @@ public final class ProvisionTypes {
 
     private ProvisionTypes() {}
 
-    /** Returns the resource types {@code engine}, {@code archive}, {@code tls} and {@code client}. */
+    /** Returns the resource types {@code engine}, {@code archive}, {@code tls}, {@code client}, {@code firewall} and {@code firewall_member}. */
     public static List<ResourceType> resources() {
-        return List.of(new EngineType(), new ArchiveType(), new AuthorityType(), new ClientType());
+        return List.of(
+                new EngineType(),
+                new ArchiveType(),
+                new AuthorityType(),
+                new ClientType(),
+                new FirewallType(),
+                new MemberType());
     }
 
     /**
@@ -54,12 +64,14 @@ public final class ProvisionTypes {
                 new BundledImagesRule(),
                 new ManagerProxyWarning(),
                 new DataRootWarning(),
-                new CloudMtuWarning());
+                new CloudMtuWarning(),
+                new ClosedPortWarning());
     }
 
     /**
      * Returns the resources with the TLS dependencies that span several blocks. Every engine that has a certificate
      * depends on the certificate authority, which is added with default settings if the topology does not configure it.
+     * Firewalls get the ports and members of the swarm.
      */
     public static SortedMap<Address, Resource> withImpliedResources(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> result = new TreeMap<>(resources);
@@ -72,6 +84,7 @@ public final class ProvisionTypes {
         if (needsAuthority && !result.containsKey(CertificateAuthority.ADDRESS)) {
             TlsBlock.defaultResources().forEach(resource -> result.put(resource.address(), resource));
         }
+        FirewallBlock.addImpliedResources(result);
         return result;
     }
 }

@@ -28,6 +28,7 @@ import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.HooksBeforeUse;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.CheckContainerStart;
+import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
 import java.nio.file.Path;
@@ -75,6 +76,7 @@ public record Components(
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
         rules.add(new HooksBeforeUse());
+        rules.add(new FirewallsAroundMembership());
         rules.add(new ExpiryOutlivesResources());
         return new Components(types, blocks, rules, Components::createConnections);
     }

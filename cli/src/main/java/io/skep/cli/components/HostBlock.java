@@ -13,6 +13,9 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
+import io.skep.provision.firewall.FirewallBlock;
+import io.skep.provision.firewall.FirewallType;
+import io.skep.provision.firewall.MemberType;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.legacy.LegacySchema;
 import io.skep.swarm.legacy.LegacyType;
@@ -36,6 +39,7 @@ final class HostBlock implements BlockType {
     private final Schema schema = Schema.of(NAME)
             .withLabelledBlock("driver", true, Drivers.schemas())
             .withBlock("engine", false, false, EngineBlock.HOST_BLOCK_SCHEMA)
+            .withBlock(FirewallType.KIND, false, false, FirewallBlock.SCHEMA)
             .withBlock("swarm", false, false, NodeType.BLOCK_SCHEMA)
             .withBlock(LegacyType.KIND, false, false, LegacySchema.BLOCK);
 
@@ -70,7 +74,8 @@ final class HostBlock implements BlockType {
 
     @Override
     public Set<String> kinds() {
-        return Set.of("host", "engine", "node", LegacyType.KIND, NodeImagesType.KIND);
+        return Set.of(
+                "host", "engine", "node", FirewallType.KIND, MemberType.KIND, LegacyType.KIND, NodeImagesType.KIND);
     }
 
     @Override
@@ -80,6 +85,7 @@ final class HostBlock implements BlockType {
             case ".engine" -> kind.equals("engine") ? List.of(nestedPath) : List.of();
             case ".swarm" -> kind.equals("node") ? List.of(nestedPath) : List.of();
             case ".legacy_swarm" -> kind.equals(LegacyType.KIND) ? List.of(nestedPath) : List.of();
+            case ".firewall" -> kind.equals(FirewallType.KIND) ? List.of(nestedPath) : List.of();
             case ".driver" -> kind.equals("host") ? driverSettingPaths(nestedPath) : List.of();
             default -> kind.equals("host") ? List.of(path) : List.of();
         };
@@ -128,6 +134,9 @@ final class HostBlock implements BlockType {
             SourceRange range = hostBlock.sourceRanges().getOrDefault(LegacyType.KIND, hostBlock.range());
             LegacyValidator.validate(hostBlock, legacy);
             resources.add(LegacyType.resource(hostBlock.address(), legacy, hostBlock.dependencies(), range.toString()));
+        }
+        if (hostBlock.body().get(FirewallType.KIND) instanceof Entries firewall) {
+            resources.add(FirewallBlock.resource(hostBlock, firewall));
         }
         return resources;
     }

@@ -26,6 +26,14 @@ public interface Connection extends Looking {
     }
 
     /**
+     * Runs a command like {@link #run(Command)}, but logs in anew for it, in a single attempt. This proves that the host
+     * still accepts connections. The default suits an implementation that keeps no connection open.
+     */
+    default CommandResult runOnNewConnection(Command command) throws RemoteException, InterruptedException {
+        return run(command);
+    }
+
+    /**
      * Runs a long command that outlives both the connection and skep. Another call with the same {@code id} attaches to
      * the running command or returns the result of the finished one; the command never starts twice. Each line of
      * output is passed to {@code lines} while it runs.

@@ -2,6 +2,7 @@ package io.skep.provision.doctor;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -43,7 +44,9 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
         Set<String> joining = new HashSet<>();
         checkedHosts.forEach((host, checked) -> {
             boolean joins = hosts.joining().contains(host);
-            if (joins || hosts.members().contains(host)) {
+            // skep's firewall admits a joining host only during the apply.
+            boolean filtered = context.observed(host.as("firewall")) instanceof Observed.Present;
+            if (!filtered && (joins || hosts.members().contains(host))) {
                 endpointFor(requirements, context, host, checked, joins).ifPresent(endpoints::add);
             }
             if (joins) {

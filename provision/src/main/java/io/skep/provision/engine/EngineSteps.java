@@ -239,7 +239,8 @@ public final class EngineSteps {
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
     }
 
-    private static boolean hostRemains(PlanContext context, Address host) {
+    /** Returns whether the machine still exists after the plan, even if the topology no longer has it. */
+    public static boolean hostRemains(PlanContext context, Address host) {
         return switch (context.change(host)) {
             case Change.Delete(Address _, Entries before, String _) -> isGenericHost(before);
             case Change.Replace replace -> isGenericHost(replace.before());

@@ -7,6 +7,7 @@ import io.skep.provision.audit.SimulatedAudit;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.engine.simulated.SimulatedEngine;
 import io.skep.provision.facts.HostFacts;
+import io.skep.provision.firewall.SimulatedFirewall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ public final class SimulatedComputer {
 
     /** Reboots the host. Files are preserved. */
     public synchronized void reboot() {
+        new SimulatedFirewall(files).undoTrial();
         engine.reboot();
     }
 
@@ -90,6 +92,7 @@ public final class SimulatedComputer {
                 ? Optional.of(new CommandResult(0, facts, ""))
                 : SimulatedInspection.respond(command, diskFull, engine.version(), engine::swarmState)
                         .or(() -> SimulatedAudit.respond(command, files, engine.version(), engine::swarmState))
+                        .or(() -> new SimulatedFirewall(files).respond(command))
                         .or(() -> engine.respond(command));
     }
 

@@ -144,6 +144,15 @@ final class SshConnection implements Connection {
     }
 
     @Override
+    public CommandResult runOnNewConnection(Command command) throws RemoteException, InterruptedException {
+        try (ConnectionPool separate = pool.separate()) {
+            SshConnection connection = new SshConnection(shell, separate);
+            connection.open(Duration.ZERO, _ -> {});
+            return connection.run(command);
+        }
+    }
+
+    @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
         return new DetachedRun(host, this::runScript, id, command, lines).runToCompletion();

@@ -11,6 +11,7 @@ enum ResourceGroup {
     ARCHIVES("Image archives"),
     HOOKS("Hooks"),
     HOSTS("Hosts"),
+    FIREWALLS("Firewalls"),
     ENGINES("Engines"),
     IMAGES("Images"),
     SWARM("Swarm"),
@@ -48,6 +49,7 @@ enum ResourceGroup {
             case "expiry" -> EXPIRY;
             case "hook" -> HOOKS;
             case "host" -> HOSTS;
+            case "firewall", "firewall_member" -> FIREWALLS;
             case "engine" -> ENGINES;
             case "swarm", "node", "legacy_swarm" -> SWARM;
             case "network", "config_network" -> NETWORKS;

@@ -15,12 +15,22 @@ import java.util.function.Consumer;
 public final class ConnectionPool implements AutoCloseable {
 
     private final SshConnector connector;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock;
     private final List<SshLink> streamLinks = new ArrayList<>();
     private Optional<SshLink> commandLink = Optional.empty();
 
     public ConnectionPool(SshConnector connector) {
+        this(connector, new ReentrantLock());
+    }
+
+    private ConnectionPool(SshConnector connector, ReentrantLock lock) {
         this.connector = connector;
+        this.lock = lock;
+    }
+
+    /** Returns an empty pool for the same host. It shares this pool's lock, which also guards the connector. */
+    public ConnectionPool separate() {
+        return new ConnectionPool(connector, lock);
     }
 
     /**

@@ -8,7 +8,7 @@ import io.skep.provision.engine.installer.PackageScript;
  * DPkg::Lock::Timeout} covers only dpkg's own locks, so a command that fails on the lists or archives lock is retried
  * for ten minutes. An interrupted dpkg run is completed first.
  */
-final class AptScript {
+public final class AptScript {
 
     private static final String PREAMBLE = """
             export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=a
@@ -46,7 +46,7 @@ final class AptScript {
     private AptScript() {}
 
     /** Returns a command that runs a script in which {@code apt} is a function that calls apt-get with retries. */
-    static Command of(String script) {
+    public static Command of(String script) {
         return PackageScript.of(PREAMBLE + script);
     }
 }

@@ -1,0 +1,246 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Sends packets to a swarm with firewalls from a lab host outside it. A refused connection has passed the firewall,
+ * which only drops. That is how the routing mesh is tested, since a shared kernel may have no IPVS to serve it.
+ */
+@Tag("slow")
+@Tag("hosts")
+class FirewallPacketsTest {
+
+    private static final String FIREWALL = """
+              firewall {
+                ssh_from = ["10.229.77.1"]
+                allow { ports = ["8080", "8100-8110", "7000-8000/udp"] }
+                allow {
+                  ports = ["8081"]
+                  from  = ["10.229.77.20/32", "fd77::20/128"]
+                }
+              }
+            """;
+
+    private static final String TOPOLOGY = """
+            skep {
+              name = "packets"
+            }
+            archive "web" {
+              file  = "images/web.tar"
+              build = ["sh", "../images/make-image.sh", "images/web.tar", "web:1", "busybox-static"]
+            }
+            host "alpha" {
+              driver "lab" {
+                with_engine = true
+                subnet      = "10.229.77.0/24"
+                address     = "10.229.77.10"
+              }
+              engine {
+                preload = [archive.web.file]
+                tls { listen = "0.0.0.0:2376" }
+              }
+              swarm { role = "manager" }
+            %s}
+            host "beta" {
+              driver "lab" {
+                with_engine = true
+                subnet      = "10.229.77.0/24"
+                address     = "10.229.77.20"
+              }
+              engine { preload = [archive.web.file] }
+              firewall {}
+              # beta's role
+            }
+            host "outside" {
+              driver "lab" {
+                with_engine = true
+                subnet      = "10.229.77.0/24"
+                address     = "10.229.77.30"
+              }
+            }
+            network "inside" {}
+            service "web" {
+              image             = "web:1"
+              args              = ["sh", "-c", "httpd -p 80; httpd -p 81; exec httpd -f -p 82"]
+              mode              = "global"
+              networks          = [network.inside]
+              endpoint_mode     = "dnsrr"
+              stop_grace_period = "1s"
+              resolve_image     = "never"
+              dynamic "port" {
+                for_each = [8080, 8081, 8082]
+                content {
+                  target    = port.value - 8000
+                  published = port.value
+                  mode      = "host"
+                }
+              }
+            }
+            """.formatted(FIREWALL);
+
+    private static final String ALPHA = "10.229.77.10";
+    private static final String ALPHA6 = "fd77::10";
+    private static final String NO_ROLE = "# beta's role";
+    private static final String WORKER = "swarm { role = \"worker\" }";
+
+    private final Lab lab = new Lab("packets");
+
+    @AfterEach
+    void removeHosts() throws InterruptedException {
+        lab.removeAll();
+    }
+
+    @Test
+    void only_members_and_the_stated_sources_get_through(@TempDir Path root) throws Exception {
+        Example example = Example.fromText(TOPOLOGY, "packets", root);
+        Skep skep = example.skep();
+        assertThat(skep.succeed("apply", "-auto-approve")).contains("\"8082/tcp\"");
+        // skep fails a routing mesh service on a kernel without IPVS, although the engine sets up its address
+        // translation.
+        sh(
+                "alpha",
+                "docker service create -dq --no-resolve-image --name mesh --constraint node.role==manager"
+                        + " --stop-grace-period 1s -p 8105:80 -p 8111:80 web:1 httpd -f -p 80");
+        awaitService();
+        skep.succeed("plan", "-detailed-exitcode");
+        assertClosedToOutside();
+        assertThat(probe("beta", ALPHA, 2376, 2377, 8081)).containsExactly("2376 dropped", "2377 dropped", "8081 open");
+        assertThat(probe("outside", "10.229.77.20", 22, 23)).containsExactly("22 open", "23 dropped");
+        assertContainersAreReachedOnlyThroughPublishedPorts();
+
+        addIpv6("alpha", ALPHA6);
+        addIpv6("beta", "fd77::20");
+        addIpv6("outside", "fd77::30");
+        example.edit(NO_ROLE, WORKER);
+        skep.succeed("apply", "-auto-approve");
+        assertThat(probe("beta", ALPHA, 2376, 2377, 7946)).containsExactly("2376 open", "2377 open", "7946 open");
+        assertThat(probe("beta", ALPHA6, 2377, 8081)).noneMatch(line -> line.endsWith("dropped"));
+        assertThat(probe("outside", ALPHA6, 22, 2377, 8081)).allMatch(line -> line.endsWith("dropped"));
+        assertThat(probe("outside", ALPHA6, 8080)).noneMatch(line -> line.endsWith("dropped"));
+        assertThat(datagramsThatPass("beta")).containsExactly("esp", "gossip", "range", "vxlan");
+        assertThat(datagramsThatPass("outside")).containsExactly("range");
+        assertContainersReachTheOverlayAndTheOutside();
+
+        example.edit("[\"10.229.77.1\"]", "[\"192.0.2.1\"]");
+        assertThat(skep.run("apply", "-auto-approve").text().replaceAll("\\s+", " "))
+                .contains("cannot open a new connection", "The change was undone");
+        example.edit("[\"192.0.2.1\"]", "[\"10.229.77.1\"]");
+        sh("beta", "nft insert rule inet skep input accept");
+        assertThat(skep.succeed("apply", "-auto-approve")).contains("rules differ");
+
+        // Nothing confirms these rules, as if skep had been killed. The timer runs during the next checks.
+        sh(
+                "beta",
+                "sed 's/dport 22 accept/dport 22 drop/' /etc/skep/firewall/rules.nft | sh /etc/skep/firewall/control try");
+        assertThat(probe("outside", "10.229.77.20", 22)).containsExactly("22 dropped");
+        sh("alpha", "systemctl restart docker && systemctl restart nftables && systemctl reload nftables");
+        awaitService();
+        assertClosedToOutside();
+        lab.docker("restart", "packets-alpha");
+        awaitService();
+        assertClosedToOutside();
+        Lab.await(
+                "the timer undoes the trial",
+                () -> probe("outside", "10.229.77.20", 22).contains("22 open"));
+
+        example.edit(WORKER, NO_ROLE);
+        skep.succeed("apply", "-auto-approve");
+        skep.succeed("plan", "-detailed-exitcode");
+        assertThat(probe("beta", ALPHA, 2377, 7946)).containsExactly("2377 dropped", "7946 dropped");
+
+        example.edit(FIREWALL, "");
+        skep.succeed("apply", "-auto-approve");
+        assertThat(probe("outside", ALPHA, 22, 2377, 8082, 8111)).noneMatch(line -> line.endsWith("dropped"));
+        assertThat(sh("alpha", "nft list tables; ls /etc/skep /etc/systemd/system/ /etc/systemd/system/*.wants"))
+                .noneMatch(line -> line.contains("firewall") || line.contains("inet skep"));
+    }
+
+    private void assertClosedToOutside() throws InterruptedException {
+        assertThat(probe("outside", ALPHA, 22, 80, 2376, 2377, 7946, 8081, 8082, 8111))
+                .hasSize(8)
+                .allMatch(line -> line.endsWith("dropped"));
+        assertThat(probe("outside", ALPHA, 8080)).containsExactly("8080 open");
+        assertThat(probe("outside", ALPHA, 8105)).containsAnyOf("8105 open", "8105 refused");
+    }
+
+    private void assertContainersAreReachedOnlyThroughPublishedPorts() throws InterruptedException {
+        String container = sh(
+                        "alpha", "iptables-save -t nat | sed -n 's/.*--dport 8082 .*destination \\(.*\\):82/\\1/p'")
+                .getFirst();
+        sh("outside", "ip route add " + container + " via " + ALPHA);
+        assertThat(probe("outside", container, 82)).containsExactly("82 dropped");
+    }
+
+    private void assertContainersReachTheOverlayAndTheOutside() throws InterruptedException {
+        assertThat(lab.awaitReplicas("alpha", "web", "2/2")).isEqualTo("2/2");
+        String remote = sh(
+                        "beta",
+                        "docker inspect -f '{{.NetworkSettings.Networks.inside.IPAddress}}' $(docker ps -qf name=web)")
+                .getFirst();
+        String inTask = "docker exec $(docker ps -qf name=web) busybox ";
+        assertThat(sh("alpha", inTask + "ping -c 1 -w 20 " + remote)).anyMatch(line -> line.contains("bytes from"));
+        assertThat(sh("alpha", inTask + "sh -c 'sleep 2 | timeout 5 nc 10.229.77.30 22 || true'"))
+                .anyMatch(line -> line.startsWith("SSH-2.0"));
+    }
+
+    private void awaitService() throws Exception {
+        Lab.await("the service answers", () -> probe("outside", ALPHA, 8080).contains("8080 open"));
+        Lab.await(
+                "the routing mesh is set up",
+                () -> sh("alpha", "iptables-save -t nat").stream().anyMatch(rule -> rule.contains("--dport 8105")));
+    }
+
+    private void addIpv6(String host, String address) throws InterruptedException {
+        sh(host, "sysctl -q net.ipv6.conf.eth0.disable_ipv6=0 && ip addr add " + address + "/64 dev eth0 nodad");
+    }
+
+    /** Returns a line such as {@code 80 open}, {@code 80 refused} or {@code 80 dropped} for each TCP port. */
+    private List<String> probe(String from, String address, int... ports) throws InterruptedException {
+        StringBuilder script = new StringBuilder("{ ");
+        for (int port : ports) {
+            script.append("""
+                    (said=$(timeout 4 bash -c ': <> /dev/tcp/%1$s/%2$d' 2>&1)
+                    case $?$said in 0) echo %2$d open ;; 124) echo %2$d dropped ;; *refused*) echo %2$d refused ;; *) exit 1 ;; esac) &
+                    """.formatted(address, port));
+        }
+        List<String> results = sh(from, script + "wait; } | sort -n");
+        assertThat(results).as("results of probing %s from %s", address, from).hasSize(ports.length);
+        return results;
+    }
+
+    /** Sends datagrams to alpha, where a chain behind the firewall counts them. */
+    private List<String> datagramsThatPass(String from) throws InterruptedException {
+        sh("alpha", """
+                nft -f - << END
+                table inet probe
+                delete table inet probe
+                table inet probe {
+                  chain input {
+                    type filter hook input priority -5;
+                    ip saddr != %s return
+                    meta l4proto 50 counter comment "esp"
+                    udp dport 7946 counter comment "gossip"
+                    udp dport 7500 counter comment "range"
+                    udp dport 4789 counter comment "vxlan"
+                  }
+                }
+                END
+                """.formatted(lab.address(from)));
+        sh(from, """
+                perl -MSocket -e 'socket(S, AF_INET, SOCK_RAW, 50) && send(S, "x" x 32, 0, sockaddr_in(0, inet_aton("%1$s"))) or die $!'
+                for port in 4789 7946 7500; do bash -c "echo probe > /dev/udp/%1$s/$port"; done
+                """.formatted(ALPHA));
+        return sh("alpha", "nft list table inet probe | sed -n 's/.*packets [1-9].*comment \"\\(.*\\)\"/\\1/p'");
+    }
+
+    private List<String> sh(String host, String script) throws InterruptedException {
+        return lab.exec(host, "sh", "-c", script);
+    }
+}

@@ -1,0 +1,297 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the life cycle of firewalls. {@code FirewallPacketsTest} tests what their rules do. */
+class FirewallTest {
+
+    private static final String RULES = "/etc/skep/firewall/rules.nft";
+    private static final String MEMBERS = "/etc/skep/firewall/members.nft";
+
+    private static final String FIREWALL = """
+            firewall {
+              ssh_from = [var.office, "2001:db8::/32"]
+              allow { ports = ["80", "8000-8100/udp"] }
+            }
+            """;
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            variable "office" {
+              sensitive = true
+            }
+            variable "workers" {
+              type    = list(string)
+              default = ["w1", "w2"]
+            }
+            host "m1" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+              FIREWALL
+            }
+            host "worker" {
+              for_each = toset(var.workers)
+              driver "simulated" {}
+              engine {}
+              swarm { role = "worker" }
+              FIREWALL
+            }
+            swarm { data_path_port = 7789 }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private final List<String> operations = new CopyOnWriteArrayList<>();
+    private volatile String failing = "nothing fails";
+    private SimulatedWorld fleet;
+    private SimulatedSkep skep;
+
+    @BeforeEach
+    void start() throws IOException {
+        FakePace clock = new FakePace();
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
+            @Override
+            public void before(String host, String operation) throws RemoteException {
+                operations.add(host + " " + operation);
+                if (operation.contains(failing)) {
+                    throw new RemoteException("connection timed out", false);
+                }
+            }
+
+            @Override
+            public void after(String host, String operation) {}
+        });
+        skep = new SimulatedSkep(directory, fleet, clock).with(Map.of("SKEP_VAR_office", "203.0.113.0/24"));
+        write(FIREWALL);
+    }
+
+    @AfterEach
+    void stop() {
+        fleet.close();
+    }
+
+    @Test
+    void is_planned_created_and_destroyed() {
+        assertThat(succeed("plan"))
+                .contains("Firewalls", "firewall.m1", "8000-8100/udp")
+                .doesNotContain("203.0.113");
+
+        apply();
+        assertThat(fleet.file("m1", RULES).orElseThrow())
+                .contains("ip saddr 203.0.113.0/24 tcp dport 22 accept", "udp dport 7789 jump swarm");
+        assertMembers("m1", "w1", "w2");
+
+        succeed("destroy", "-auto-approve");
+        assertThat(fleet.names()).isEmpty();
+    }
+
+    @Test
+    void opens_before_a_join_and_closes_after_a_leave() {
+        apply();
+
+        assertThat(apply("-var=workers=[\"w1\",\"w3\"]"))
+                .containsSubsequence("Open the swarm ports to w3", "Configure the firewall on w3", "Join w3")
+                .containsSubsequence("Drain w2", "Close the swarm ports to w2");
+        assertMembers("m1", "w1", "w3");
+    }
+
+    @Test
+    void follows_a_rolling_replacement_and_a_lost_host() {
+        apply();
+
+        succeed("apply", "-auto-approve", "-replace=host.worker*");
+        succeed("plan", "-detailed-exitcode");
+        assertMembers("m1", "w1", "w2");
+
+        fleet.vanish("w1");
+        apply();
+        assertMembers("m1", "w1", "w2");
+    }
+
+    @Test
+    void follows_the_replacement_of_every_manager() throws IOException {
+        String managers = TOPOLOGY.replace("role = \"worker\"", "role = \"manager\"");
+        Files.writeString(directory.resolve("main.hcl"), managers.replace("FIREWALL", FIREWALL));
+        apply();
+
+        succeed("apply", "-auto-approve", "-replace=host.*");
+
+        succeed("plan", "-detailed-exitcode");
+        assertMembers("m1", "w1", "w2");
+    }
+
+    @Test
+    void an_unreachable_host_does_not_block_its_own_removal() {
+        apply();
+        fleet.cut("w2", Duration.ofDays(1));
+
+        apply("-var=workers=[\"w1\",\"w3\"]");
+
+        assertMembers("m1", "w1", "w3");
+    }
+
+    @Test
+    void is_added_to_and_removed_from_a_running_swarm_without_touching_nodes() throws IOException {
+        write("");
+        apply();
+
+        write("firewall {}");
+        succeed("apply", "-auto-approve", "-target=firewall.m1");
+        assertThat(members("m1")).containsExactlyInAnyOrder("m1", "w1", "w2");
+        assertThat(apply()).doesNotContain("node.");
+        assertThat(fleet.file("w1", RULES).orElseThrow()).contains("    tcp dport 22 accept");
+        assertThat(succeed("apply", "-auto-approve", "-replace=firewall*")).doesNotContain("node.");
+        assertMembers("m1", "w1", "w2");
+
+        write("");
+        assertThat(apply()).doesNotContain("node.");
+        assertThat(fleet.file("m1", RULES)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({RULES + ",rules differ", MEMBERS + ",members differ"})
+    void repairs_drift(String file, String status) {
+        apply();
+        String original = fleet.file("w1", file).orElseThrow();
+        fleet.write("w1", file, "edited");
+
+        assertThat(apply()).contains(status);
+        assertThat(fleet.file("w1", file)).contains(original);
+    }
+
+    @Test
+    void keeps_the_old_rules_if_no_new_connection_confirms_the_new_ones() {
+        apply();
+        String original = fleet.file("m1", RULES).orElseThrow();
+        failing = "control confirm";
+        skep = skep.with(Map.of("SKEP_VAR_office", "198.51.100.7"));
+
+        assertThat(failToApply()).contains("The change was undone", "ssh_from");
+        assertThat(fleet.file("m1", RULES)).contains(original);
+        assertThat(operations).contains("m1 run sh /etc/skep/firewall/control undo 1");
+
+        failing = "nothing fails";
+        apply();
+        assertThat(fleet.file("m1", RULES).orElseThrow()).contains("198.51.100.7/32");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"control members", "control try", "systemctl start skep-firewall"})
+    void resumes_after_a_failure(String command) {
+        failing = command;
+        failToApply();
+        assertThat(fleet.swarms()).isEmpty();
+
+        failing = "nothing fails";
+        apply();
+        assertMembers("m1", "w1", "w2");
+    }
+
+    @Test
+    void warns_about_a_published_port_that_no_rule_opens() throws IOException {
+        Files.writeString(directory.resolve("web.hcl"), """
+                service "web" {
+                  image = "web:1"
+                  port {
+                    target    = 80
+                    published = 80
+                  }
+                  port {
+                    target    = 81
+                    published = 8050
+                  }
+                }
+                """);
+
+        assertThat(succeed("plan")).contains("publishes \"8050/tcp\", which no firewall opens");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ssh_from = []                       | ssh_from is empty
+            ssh_from = ["office"]               | "office" in ssh_from is not an IP address
+            ssh_from = ["${var.office}0"]       | a sensitive value in ssh_from
+            allow { ports = ["90-80"] }         | "90-80" in ports is not a port
+            allow { ports = ["65536"] }         | "65536" in ports is not a port
+            allow { ports = ["53/icmp"] }       | "53/icmp" in ports is not a port
+            allow { ports = [] }                | ports is empty
+            """)
+    void rejects_invalid_settings(String body, String message) throws IOException {
+        write("firewall {\n" + body + "\n}");
+
+        assertThat(run(1, "plan")).contains("main.hcl line", message);
+    }
+
+    private void assertMembers(String... names) {
+        for (String name : names) {
+            assertThat(members(name)).as("members on " + name).containsExactlyInAnyOrder(names);
+        }
+    }
+
+    private List<String> members(String host) {
+        return Pattern.compile("\\{ (\\S+) }")
+                .matcher(fleet.file(host, MEMBERS).orElseThrow())
+                .results()
+                .map(match -> nameOf(match.group(1)))
+                .toList();
+    }
+
+    private String nameOf(String address) {
+        return fleet.names().stream()
+                .filter(name -> fleet.engine(name).address().equals(address))
+                .findFirst()
+                .orElse(address);
+    }
+
+    /** Applies the topology, and checks that the next plan is empty. */
+    private String apply(String... variables) {
+        String output = succeed(concat("apply", "-auto-approve", variables));
+        succeed(concat("plan", "-detailed-exitcode", variables));
+        return output;
+    }
+
+    private static String[] concat(String command, String flag, String[] rest) {
+        return Stream.concat(Stream.of(command, flag), Stream.of(rest)).toArray(String[]::new);
+    }
+
+    private String succeed(String... args) {
+        return run(0, args);
+    }
+
+    private String failToApply() {
+        return run(6, "apply", "-auto-approve");
+    }
+
+    private String run(int exitCode, String... args) {
+        Left result = skep.type(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+
+    private void write(String firewall) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("FIREWALL", firewall));
+    }
+}

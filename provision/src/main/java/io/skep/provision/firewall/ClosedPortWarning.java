@@ -1,0 +1,60 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Warns about a published port that no firewall opens. Opening it on some nodes only is taken to be deliberate. */
+public final class ClosedPortWarning implements OrderRule {
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Entries> firewalls = context.desiredAddresses(FirewallType.KIND).stream()
+                .flatMap(firewall -> context.spec(firewall).stream())
+                .filter(spec -> spec.entries().containsKey(FirewallBlock.SWARM_PORTS))
+                .toList();
+        if (firewalls.isEmpty()) {
+            return List.of();
+        }
+        List<FirewallPort> open = firewalls.stream()
+                .flatMap(spec -> FirewallBlock.allowBlocks(spec).stream())
+                .flatMap(allow -> FirewallPort.listOf(allow, FirewallBlock.PORTS).stream())
+                .toList();
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Address service : context.desiredAddresses("service")) {
+            List<String> closed = publishedPorts(context.spec(service).orElse(Entries.NONE)).stream()
+                    .filter(port -> open.stream().noneMatch(range -> range.contains(port)))
+                    .map(port -> "\"" + port.numbers() + "/" + port.protocol() + "\"")
+                    .toList();
+            if (!closed.isEmpty()) {
+                String ports = String.join(", ", closed);
+                warnings.add(Diagnostic.warning(
+                                "Published port is closed by the firewall",
+                                context.describe(service) + " publishes " + ports + ", which no firewall opens.")
+                        .withHint("Add allow { ports = [" + ports
+                                + "] } to the firewall block of the hosts that clients connect to."));
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns the ports that a service publishes, except those that are sensitive, unknown or chosen by the swarm. */
+    private static List<FirewallPort> publishedPorts(Entries service) {
+        List<FirewallPort> ports = new ArrayList<>();
+        for (Value item : Values.itemsOf(service, "port")) {
+            if (item instanceof Entries port
+                    && port.get("published") instanceof Value.Numeric published
+                    && port.get("protocol") instanceof Value.Text(String protocol)) {
+                FirewallPort.parse(published.plain() + "/" + protocol).ifPresent(ports::add);
+            }
+        }
+        return ports;
+    }
+}

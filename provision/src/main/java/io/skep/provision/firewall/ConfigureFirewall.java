@@ -1,0 +1,102 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.facts.HostFacts;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Installs or changes a host's firewall, and keeps the new rules only if skep can still open a connection. */
+public record ConfigureFirewall(Address address, Entries spec) implements Step {
+
+    @Override
+    public Address target() {
+        return address.as("host");
+    }
+
+    @Override
+    public String title() {
+        return "Configure the firewall on " + address.label();
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        List<String> problems = FirewallBlock.problems(context.resolveDeferred(spec));
+        if (!problems.isEmpty()) {
+            throw new UserError(address + ": " + String.join("; ", problems));
+        }
+        Entries resolved = context.resolve(spec);
+        Connection host = context.connect(target());
+        FirewallStatus status = FirewallStatus.read(host, target(), context.outputs(target()));
+        HostFacts facts = HostFacts.of(host);
+        if (!facts.usesSystemd() && !facts.init().equals("openrc")) {
+            throw new UserError(address.label() + ": loading the firewall at boot needs systemd or OpenRC, but the"
+                    + " host runs " + facts.init() + ". Remove the host's firewall block");
+        }
+        if (!status.has("nft")) {
+            installNftables(context, host, facts);
+        }
+        FirewallScripts.requireSuccess(host.run(FirewallScripts.INSTALL), target(), "cannot install the firewall");
+        Members.write(
+                host, target(), FirewallType.isMember(resolved) ? Members.current(context, Set.of()) : new TreeSet<>());
+        CommandResult trial = host.run(FirewallScripts.withFile(FirewallScripts.TRY, Ruleset.render(resolved, status)));
+        FirewallScripts.requireSuccess(
+                trial,
+                target(),
+                "cannot load the firewall rules, which need a kernel with nf_tables and connection tracking");
+        confirm(host, trial.stdout().strip());
+        FirewallScripts.requireSuccess(host.run(FirewallScripts.START), target(), "cannot start skep-firewall.service");
+        return FirewallType.outputs(FirewallType.isMember(resolved));
+    }
+
+    private void installNftables(ApplyContext context, Connection host, HostFacts facts)
+            throws RemoteException, InterruptedException {
+        String advice = "Install nftables on the host and run `skep apply` again";
+        Command install = FirewallScripts.installNftables(facts)
+                .orElseThrow(() -> new UserError(
+                        address.label() + ": the host has neither nft nor a known package manager. " + advice));
+        context.progress("installing nftables");
+        CommandResult result = host.runDetached(context.stepId() + "-nftables", install, _ -> {});
+        if (!result.isSuccess()) {
+            List<String> lines =
+                    (result.stdout() + result.stderr()).strip().lines().toList();
+            throw new UserError(address.label() + ": cannot install nftables: "
+                    + String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size())) + ". " + advice);
+        }
+    }
+
+    /** The open connection proves nothing, because the rules accept established connections. */
+    private void confirm(Connection host, String trial) throws RemoteException, InterruptedException {
+        CommandResult result;
+        try {
+            result = host.runOnNewConnection(FirewallScripts.confirm(trial));
+        } catch (RemoteException failure) {
+            throw new RemoteException(
+                    address.label() + ": skep cannot open a new connection with the new firewall rules ("
+                            + failure.getMessage() + "). " + undo(host, trial)
+                            + ". Add the address from which the host sees skep connect, or that of its jump host, to"
+                            + " ssh_from, and run `skep apply` again",
+                    false,
+                    failure);
+        }
+        FirewallScripts.requireSuccess(result, target(), "the new firewall rules were not kept");
+    }
+
+    /** Undoes the trial ahead of the timer if the open connection still works, and describes the outcome. */
+    private static String undo(Connection host, String trial) throws InterruptedException {
+        String byTimer = "The host undoes the change within " + FirewallScripts.TRIAL_SECONDS + " s";
+        try {
+            return host.run(FirewallScripts.undo(trial)).isSuccess() ? "The change was undone" : byTimer;
+        } catch (RemoteException lost) {
+            return byTimer;
+        }
+    }
+}

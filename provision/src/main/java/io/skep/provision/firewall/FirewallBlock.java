@@ -1,0 +1,192 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The {@code firewall} block inside a host, and the resources that follow from it. */
+public final class FirewallBlock {
+
+    static final String SSH_FROM = "ssh_from";
+    static final String ALLOW = "allow";
+    static final String PORTS = "ports";
+    static final String FROM = "from";
+
+    // skep derives the following attributes.
+    static final String STATUS = "status";
+    static final String SWARM_PORTS = "swarm_ports";
+    static final String TLS_PORT = "tls_port";
+    static final String MEMBER = "member";
+
+    static final Value ACTIVE = Values.text("active");
+
+    private static final Type STRINGS = new Type.ListOf(new Type.Text(), false);
+    private static final Pattern WITH_PORT = Pattern.compile("(?:\\[.*]|[^:]*):(\\d{1,5})");
+
+    /** The schema of the block. */
+    public static final Schema SCHEMA = Schema.of(Attribute.optional(
+                    SSH_FROM,
+                    STRINGS,
+                    "The addresses or CIDR blocks that may reach SSH and the engine's TLS port. Default: any."))
+            .withBlock(
+                    ALLOW,
+                    false,
+                    true,
+                    Schema.of(
+                            Attribute.required(
+                                    PORTS, STRINGS, "The ports to open, such as \"80\", \"53/udp\" or \"8000-8100\"."),
+                            Attribute.optional(
+                                    FROM, STRINGS, "The addresses or CIDR blocks that may reach them. Default: any.")));
+
+    private FirewallBlock() {}
+
+    /** Returns the resource for the firewall block of a host, and reports invalid settings. */
+    public static Resource resource(EvaluatedBlock host, Entries body) {
+        SourceRange range = host.sourceRanges().getOrDefault(FirewallType.KIND, host.range());
+        for (String problem : problems(body)) {
+            host.diagnostics().error("Invalid firewall settings", host.address() + ": " + problem + ".", range);
+        }
+        // Replacing one of the engine's dependencies must not take the firewall down.
+        TreeSet<Address> dependencies = new TreeSet<>(host.dependencies());
+        dependencies.removeIf(dependency -> !dependency.kind().equals("host"));
+        dependencies.add(host.address());
+        return new Resource(
+                host.address().as(FirewallType.KIND), body.with(STATUS, ACTIVE), dependencies, range.toString());
+    }
+
+    /**
+     * Adds the ports of each host's engine and node to its firewall. If any member of the swarm has a firewall, also
+     * adds a {@link MemberType} resource for every member.
+     */
+    public static void addImpliedResources(SortedMap<Address, Resource> resources) {
+        List<Resource> firewalls = ofKinds(resources, Set.of(FirewallType.KIND));
+        if (firewalls.isEmpty()) {
+            return;
+        }
+        List<Resource> members = ofKinds(resources, Set.of("node", "legacy_swarm"));
+        Set<Address> memberFirewalls = members.stream()
+                .map(member -> member.address().as(FirewallType.KIND))
+                .filter(firewall -> resources.get(firewall) != null)
+                .collect(Collectors.toSet());
+        long dataPathPort = ofKinds(resources, Set.of("swarm")).stream()
+                .flatMap(swarm -> Values.longOf(swarm.spec(), "data_path_port").stream())
+                .filter(port -> port > 0)
+                .findFirst()
+                .orElse(4789L);
+        for (Resource firewall : firewalls) {
+            Address address = firewall.address();
+            Entries spec = firewall.spec().with(MEMBER, Values.bool(memberFirewalls.contains(address)));
+            Resource node = resources.get(address.as("node"));
+            if (node != null) {
+                spec = spec.with(SWARM_PORTS, swarmPorts(node.spec(), dataPathPort));
+            }
+            Value tlsPort = Optional.ofNullable(resources.get(address.as("engine")))
+                    .flatMap(engine -> tlsPort(engine.spec()))
+                    .<Value>map(Values::number)
+                    .orElse(Value.NOTHING);
+            resources.put(address, firewall.withSpec(spec.with(TLS_PORT, tlsPort)));
+        }
+        if (!memberFirewalls.isEmpty()) {
+            members.stream().map(MemberType::resource).forEach(member -> resources.put(member.address(), member));
+        }
+    }
+
+    /** Describes what is wrong with the values that are known. Sensitive values are not quoted. */
+    static List<String> problems(Entries spec) {
+        List<String> problems = new ArrayList<>();
+        checkSources(spec, SSH_FROM, problems);
+        for (Entries allow : allowBlocks(spec)) {
+            checkSources(allow, FROM, problems);
+            check(
+                    allow,
+                    PORTS,
+                    text -> FirewallPort.parse(text).isPresent(),
+                    "a port or range from 1 to 65535, such as \"80\", \"53/udp\" or \"8000-8100\"",
+                    problems);
+            if (isEmptyList(allow, PORTS)) {
+                problems.add("ports is empty. List a port, or remove the allow block");
+            }
+        }
+        return problems;
+    }
+
+    static List<Entries> allowBlocks(Entries spec) {
+        return Values.itemsOf(spec, ALLOW).stream()
+                .map(Values::revealed)
+                .filter(Entries.class::isInstance)
+                .map(Entries.class::cast)
+                .toList();
+    }
+
+    private static void checkSources(Entries block, String attribute, List<String> problems) {
+        check(
+                block,
+                attribute,
+                text -> Cidr.parseBlockOrAddress(text).isPresent(),
+                "an IP address or a CIDR block, such as \"203.0.113.0/24\"",
+                problems);
+        // A list that is empty by accident must not open the port to everyone.
+        if (isEmptyList(block, attribute)) {
+            problems.add(attribute + " is empty. List a source, or omit " + attribute + " to allow any");
+        }
+    }
+
+    private static void check(
+            Entries block, String attribute, Predicate<String> isValid, String expected, List<String> problems) {
+        for (Value item : Values.itemsOf(block, attribute)) {
+            Value value = Values.revealed(item);
+            if (value instanceof Value.Nothing) {
+                problems.add(attribute + " contains null");
+            } else if (value instanceof Value.Text(String text) && !isValid.test(text)) {
+                boolean sensitive = item instanceof Value.Secret || block.get(attribute) instanceof Value.Secret;
+                problems.add((sensitive ? "a sensitive value" : "\"" + text + "\"") + " in " + attribute + " is not "
+                        + expected);
+            }
+        }
+    }
+
+    private static boolean isEmptyList(Entries block, String attribute) {
+        Value value = Values.revealed(block.get(attribute));
+        return (value instanceof Value.Items || value instanceof Value.Unique)
+                && Values.itemsOf(block, attribute).isEmpty();
+    }
+
+    private static Optional<Long> tlsPort(Entries engine) {
+        return EngineSpec.listenAddress(engine).map(listen -> (long) listen.port());
+    }
+
+    /** Workers open the manager port too, so that a promotion needs no change to the firewall. */
+    private static Value swarmPorts(Entries node, long dataPathPort) {
+        String managerPort = Values.textOf(node, "listen_addr")
+                .map(WITH_PORT::matcher)
+                .filter(Matcher::matches)
+                .map(matcher -> matcher.group(1))
+                .orElse("2377");
+        return Values.texts(List.of(managerPort + "/tcp", "7946/tcp", "7946/udp", dataPathPort + "/udp"));
+    }
+
+    private static List<Resource> ofKinds(SortedMap<Address, Resource> resources, Set<String> kinds) {
+        return resources.values().stream()
+                .filter(resource -> kinds.contains(resource.address().kind()))
+                .toList();
+    }
+}

@@ -1,0 +1,44 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A port or an inclusive range of ports, written as {@code 80}, {@code 53/udp} or {@code 8000-8100/tcp}. */
+record FirewallPort(String protocol, int first, int last) {
+
+    private static final Pattern SYNTAX = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp|sctp))?");
+    private static final int MAX_PORT = 65_535;
+
+    static Optional<FirewallPort> parse(String text) {
+        Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        int first = Integer.parseInt(matcher.group(1));
+        int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
+        return first < 1 || last < first || last > MAX_PORT
+                ? Optional.empty()
+                : Optional.of(new FirewallPort(Objects.requireNonNullElse(matcher.group(3), "tcp"), first, last));
+    }
+
+    /** Returns the valid ports in a list attribute. */
+    static List<FirewallPort> listOf(Entries entries, String attribute) {
+        return Values.textsOf(entries, attribute).stream()
+                .flatMap(text -> parse(text).stream())
+                .toList();
+    }
+
+    boolean contains(FirewallPort other) {
+        return protocol.equals(other.protocol) && first <= other.first && other.last <= last;
+    }
+
+    /** Returns the port or range without the protocol. */
+    String numbers() {
+        return first == last ? Integer.toString(first) : first + "-" + last;
+    }
+}

@@ -1,0 +1,123 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The {@code firewall_member} resource type: the admission of one host to the swarm ports of every firewall. It is a
+ * resource of its own so that it is created, replaced and destroyed with that host, in step with a rolling change.
+ */
+public final class MemberType implements ResourceType {
+
+    /** The resource kind, as it appears in addresses. */
+    public static final String KIND = "firewall_member";
+
+    static final List<String> NODE_ADDRESSES = List.of("advertise_addr", "data_path_addr");
+
+    private static final String ADMITTED = "admitted";
+
+    static Resource resource(Resource node) {
+        Entries spec = Entries.NONE.with(ADMITTED, Values.bool(true));
+        for (String name : NODE_ADDRESSES) {
+            spec = spec.with(name, node.spec().get(name));
+        }
+        Address host = node.address().as("host");
+        return new Resource(host.as(KIND), spec, new TreeSet<>(Set.of(host)), node.location());
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Schema schema() {
+        return Schema.EMPTY;
+    }
+
+    @Override
+    public List<String> outputNames() {
+        return List.of(Members.ADDRESSES);
+    }
+
+    /**
+     * A member in the state exists even if its host is gone, because the firewalls still admit its addresses. Its
+     * outputs never change in a refresh, so that the firewalls can be compared with them concurrently.
+     */
+    @Override
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return target.stored().isEmpty()
+                ? new Observed.Absent()
+                : new Observed.Present(
+                        target.spec().with(ADMITTED, Values.bool(!hasMoved(context, target))), target.outputs());
+    }
+
+    private static boolean hasMoved(ReadContext context, RefreshTarget target) throws InterruptedException {
+        Address host = target.address().as("host");
+        Observed observed = context.observed(host);
+        if (target.desired().isEmpty() || !(observed instanceof Observed.Present) || observed.isStopped()) {
+            return false;
+        }
+        try {
+            return !Members.addressesOf(
+                            context,
+                            context.connectReadOnly(host),
+                            host,
+                            target.desired().get())
+                    .equals(new TreeSet<>(Values.textsOf(target.outputs(), Members.ADDRESSES)));
+        } catch (RemoteException | UserError reportedByEngine) {
+            // Every member has an engine, whose refresh reports the unreachable host.
+            return false;
+        }
+    }
+
+    /** A host that is created again or restarted may get other addresses. */
+    @Override
+    public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+        return dependencyChange instanceof Change.Create || dependencyChange instanceof Change.Update
+                ? List.of(new Difference(ADMITTED, Values.bool(false), Values.bool(true), false))
+                : List.of();
+    }
+
+    @Override
+    public List<Step> planSteps(Change change, PlanContext context) {
+        return switch (change) {
+            case Change.NoOp _, Change.Forget _ -> List.of();
+            case Change.Create create -> List.of(new AdmitMember(create.address(), create.after()));
+            case Change.Update update -> List.of(new AdmitMember(update.address(), update.after()));
+            // The replacement of a member alone must not cut off its running node.
+            case Change.Delete delete
+            when context.desiredAddresses(KIND).isEmpty() || keepsNode(delete.address(), context) -> List.of();
+            case Change.Delete delete -> List.of(new RevokeMember(delete.address()));
+            case Change.Replace replace ->
+                List.of(new RevokeMember(replace.address()), new AdmitMember(replace.address(), replace.after()));
+        };
+    }
+
+    private static boolean keepsNode(Address member, PlanContext context) {
+        return context.change(member) instanceof Change.Replace
+                && !(context.change(member.as("host")) instanceof Change.Replace);
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        return Map.of("admit-member", AdmitMember.class, "revoke-member", RevokeMember.class);
+    }
+}

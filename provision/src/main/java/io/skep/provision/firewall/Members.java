@@ -1,0 +1,130 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds the addresses of the swarm's members, and sends them to the firewalls. */
+final class Members {
+
+    static final String ADDRESSES = "addresses";
+
+    /** The target of every step that rewrites the members on all firewalls, so that no update overwrites another. */
+    static final Address LOCK = Address.of(MemberType.KIND, "all");
+
+    private static final Command SHOW_ADDRESSES = Command.readOnly("ip", "-o", "addr", "show");
+    private static final Pattern GLOBAL_ADDRESS =
+            Pattern.compile("\\d+:\\s+([^\\s@]+)\\S*\\s+inet6?\\s+([^\\s/]+).* scope global(?!.* temporary).*");
+    private static final Pattern DOCKER_BRIDGE = Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}");
+
+    private Members() {}
+
+    /**
+     * Returns the addresses from which a member's packets may arrive: those of its interfaces, since its routes choose
+     * among them, and those that it advertises, which differ behind NAT.
+     */
+    static SortedSet<String> addressesOf(ReadContext context, ReadOnlyConnection connection, Address host, Entries spec)
+            throws RemoteException, InterruptedException {
+        List<String> candidates = new ArrayList<>();
+        // A host without `ip` prints nothing, which leaves the addresses that the topology knows.
+        connection
+                .query(SHOW_ADDRESSES)
+                .stdout()
+                .lines()
+                .map(GLOBAL_ADDRESS::matcher)
+                .filter(line ->
+                        line.matches() && !DOCKER_BRIDGE.matcher(line.group(1)).matches())
+                .forEach(line -> candidates.add(line.group(2)));
+        Values.textOf(context.outputs(host), "private_address").ifPresent(candidates::add);
+        MemberType.NODE_ADDRESSES.forEach(name -> Values.textOf(spec, name).ifPresent(candidates::add));
+        return literals(candidates);
+    }
+
+    /** Returns the addresses that the state records for all members but the excluded ones. */
+    static SortedSet<String> recorded(ReadContext context, Set<Address> excluded) {
+        TreeSet<String> addresses = new TreeSet<>();
+        context.outputs(MemberType.KIND).forEach((member, outputs) -> {
+            if (!excluded.contains(member)) {
+                addresses.addAll(Values.textsOf(outputs, ADDRESSES));
+            }
+        });
+        return addresses;
+    }
+
+    /**
+     * Returns the recorded addresses, and those of the nodes that have no record, for example because {@code -target}
+     * selects only a firewall. A new firewall must not cut those off.
+     */
+    static SortedSet<String> current(ReadContext context, Set<Address> excluded) {
+        List<String> addresses = new ArrayList<>(recorded(context, excluded));
+        context.outputs("node").forEach((node, outputs) -> {
+            Address member = node.as(MemberType.KIND);
+            if (!excluded.contains(member) && context.outputs(member).get(ADDRESSES) instanceof Value.Nothing) {
+                Values.textOf(outputs, "address").ifPresent(addresses::add);
+                Values.textOf(context.outputs(node.as("host")), "private_address")
+                        .ifPresent(addresses::add);
+            }
+        });
+        return literals(addresses);
+    }
+
+    /** Sends the members to those of the given firewalls that are in force on a member. */
+    static void publish(ApplyContext context, Collection<Address> firewalls, SortedSet<String> addresses)
+            throws RemoteException, InterruptedException {
+        for (Address firewall : firewalls) {
+            Address host = firewall.as("host");
+            if (FirewallType.isMember(context.outputs(firewall)) && !isStillDown(context, firewall)) {
+                write(context.connect(host), host, addresses);
+            }
+        }
+    }
+
+    static void write(Connection connection, Address host, SortedSet<String> addresses)
+            throws RemoteException, InterruptedException {
+        FirewallScripts.requireSuccess(
+                connection.run(FirewallScripts.withFile(FirewallScripts.SET_MEMBERS, Ruleset.members(addresses))),
+                host,
+                "cannot update the swarm's members in the firewall");
+    }
+
+    /** A dead host must not block its own replacement. If it returns, the next plan finds its members outdated. */
+    private static boolean isStillDown(ApplyContext context, Address firewall) throws InterruptedException {
+        if (!(context.observed(firewall) instanceof Observed.Unreachable)) {
+            return false;
+        }
+        try {
+            context.connectReadOnly(firewall.as("host")).query(FirewallStatus.COMMAND);
+            return false;
+        } catch (RemoteException failure) {
+            context.progress("note: skipping the firewall on " + firewall.label() + ": " + failure.getMessage());
+            return true;
+        }
+    }
+
+    private static SortedSet<String> literals(List<String> candidates) {
+        return candidates.stream()
+                .map(text -> text.replaceFirst("^(?:\\[(.*)]|([^:]*)):\\d+$", "$1$2"))
+                .flatMap(text -> Cidr.parseAddress(text).stream())
+                .map(address -> address.address(BigInteger.ZERO))
+                .filter(address -> !address.matches("127\\..*|0\\.0\\.0\\.0|::1?"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,159 @@
+package io.skep.provision.firewall;
+
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Renders the nftables table {@code inet skep}. A packet must pass every table, so its rules hold whatever Docker's
+ * own rules accept.
+ */
+final class Ruleset {
+
+    private static final List<String> DOCKER_BRIDGES = List.of("docker0", "docker_gwbridge", "br-*");
+
+    private Ruleset() {}
+
+    /** Returns the table for a spec whose values are known and valid. Its sets of members are empty. */
+    static String render(Entries spec, FirewallStatus host) {
+        // Declaring the table first lets the deletion succeed if it is missing. nft applies a file atomically.
+        return """
+                # Managed by skep. Edit the host's firewall block instead.
+                table inet skep
+                delete table inet skep
+                table inet skep {
+                  set members4 { type ipv4_addr; }
+                  set members6 { type ipv6_addr; }
+                %s}
+                """.formatted(chain("from_containers", bridgeRules("iifname", "accept", host))
+                + chain("to_containers", bridgeRules("oifname", "drop", host))
+                + chain("swarm", swarmRules(spec))
+                + chain("input", inputRules(spec, host))
+                + chain("forward", forwardRules(spec)));
+    }
+
+    /** Returns the commands that replace the contents of the sets of members. */
+    static String members(SortedSet<String> addresses) {
+        return "flush set inet skep members4\nflush set inet skep members6\n"
+                + addresses.stream()
+                        .map(address -> "add element inet skep members" + (address.contains(":") ? 6 : 4) + " { "
+                                + address + " }\n")
+                        .collect(Collectors.joining());
+    }
+
+    private static List<String> bridgeRules(String key, String verdict, FirewallStatus host) {
+        List<String> rules = new ArrayList<>();
+        host.otherBridges().forEach(bridge -> rules.add(key + " \"" + bridge + "\" return"));
+        DOCKER_BRIDGES.forEach(bridge -> rules.add(key + " \"" + bridge + "\" " + verdict));
+        return rules;
+    }
+
+    /** Only an allow block that names a swarm port opens it to others. A range that includes it does not. */
+    private static List<String> swarmRules(Entries spec) {
+        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec, FirewallBlock.SWARM_PORTS);
+        List<String> rules = new ArrayList<>(fromMembers("accept"));
+        rules.addAll(allowRules(spec, swarmPorts::contains, Ruleset::destination));
+        rules.add("drop");
+        return rules;
+    }
+
+    private static List<String> inputRules(Entries spec, FirewallStatus host) {
+        List<String> rules =
+                new ArrayList<>(List.of("type filter hook input priority -10; policy drop;", "iifname \"lo\" accept"));
+        // These precede the rule for established connections, so that a former member loses those too.
+        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec, FirewallBlock.SWARM_PORTS);
+        swarmPorts.forEach(port -> rules.add(destination(port) + " jump swarm"));
+        if (!swarmPorts.isEmpty()) {
+            rules.addAll(fromMembers("meta l4proto 50 accept")); // ESP carries encrypted overlay networks
+        }
+        rules.addAll(List.of(
+                "ct state established,related accept",
+                "meta l4proto { 1, 58 } accept", // ICMP and ICMPv6; minimal systems have no /etc/protocols
+                "meta nfproto ipv4 udp sport 67 udp dport 68 accept",
+                "ip6 saddr fe80::/10 udp dport 546 accept",
+                "jump from_containers"));
+        TreeSet<Long> adminPorts = new TreeSet<>(host.sshPorts());
+        Values.longOf(spec, FirewallBlock.TLS_PORT).ifPresent(port -> {
+            adminPorts.add(port);
+            rules.addAll(fromMembers("tcp dport " + port + " accept"));
+        });
+        for (String source : sources(spec, FirewallBlock.SSH_FROM)) {
+            adminPorts.forEach(port -> rules.add(source + "tcp dport " + port + " accept"));
+        }
+        rules.addAll(allowRules(spec, _ -> true, Ruleset::destination));
+        return rules;
+    }
+
+    /**
+     * Docker translates the destination of a published port before any filter runs, and then forwards the packet. The
+     * port that the client asked for is known only to connection tracking.
+     */
+    private static List<String> forwardRules(Entries spec) {
+        List<String> rules = new ArrayList<>(List.of(
+                "type filter hook forward priority -10; policy accept;",
+                "ct state established,related accept",
+                "jump from_containers"));
+        rules.addAll(allowRules(
+                spec,
+                _ -> true,
+                port -> "ct status dnat meta l4proto " + protocolNumber(port) + " ct original proto-dst "
+                        + port.numbers()));
+        rules.add("ct status dnat drop");
+        rules.add("jump to_containers"); // a neighbor can route packets straight to a container's address
+        return rules;
+    }
+
+    private static List<String> allowRules(
+            Entries spec, Predicate<FirewallPort> filter, Function<FirewallPort, String> match) {
+        List<String> rules = new ArrayList<>();
+        for (Entries allow : FirewallBlock.allowBlocks(spec)) {
+            for (String source : sources(allow, FirewallBlock.FROM)) {
+                FirewallPort.listOf(allow, FirewallBlock.PORTS).stream()
+                        .filter(filter)
+                        .forEach(port -> rules.add(source + match.apply(port) + " accept"));
+            }
+        }
+        return rules;
+    }
+
+    /** Returns the start of a rule for each source, or one empty start if the attribute is not set. */
+    private static List<String> sources(Entries block, String attribute) {
+        return block.get(attribute) instanceof Value.Nothing
+                ? List.of("")
+                : Values.textsOf(block, attribute).stream()
+                        .flatMap(text -> Cidr.parseBlockOrAddress(text).stream())
+                        .sorted()
+                        .map(cidr -> (cidr.isIpv6() ? "ip6" : "ip") + " saddr " + cidr.toCompressedString() + " ")
+                        .toList();
+    }
+
+    private static List<String> fromMembers(String rest) {
+        return List.of("ip saddr @members4 " + rest, "ip6 saddr @members6 " + rest);
+    }
+
+    private static String destination(FirewallPort port) {
+        return port.protocol() + " dport " + port.numbers();
+    }
+
+    private static int protocolNumber(FirewallPort port) {
+        return switch (port.protocol()) {
+            case "tcp" -> 6;
+            case "udp" -> 17;
+            default -> 132;
+        };
+    }
+
+    private static String chain(String name, List<String> rules) {
+        return rules.stream()
+                .map(rule -> "    " + rule + "\n")
+                .collect(Collectors.joining("", "  chain " + name + " {\n", "  }\n"));
+    }
+}
