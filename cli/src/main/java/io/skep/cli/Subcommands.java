@@ -37,6 +37,7 @@ import io.skep.cli.command.tools.ConsoleCommand;
 import io.skep.cli.command.tools.ExplainCommand;
 import io.skep.cli.command.tools.FmtCommand;
 import io.skep.cli.command.tools.MachineStubCommand;
+import io.skep.cli.command.tools.RehearseCommand;
 import io.skep.cli.command.tools.SchemaCommand;
 import io.skep.cli.command.tools.TestCommand;
 import io.skep.cli.command.workflow.ApplyCommand;
@@ -100,6 +101,7 @@ final class Subcommands {
                             new Subcommand("schema", SchemaCommand::new),
                             new Subcommand("fmt", FmtCommand::new),
                             new Subcommand("test", TestCommand::new),
+                            new Subcommand("rehearse", RehearseCommand::new),
                             new Subcommand("console", ConsoleCommand::new),
                             new Subcommand("graph", GraphCommand::new),
                             new Subcommand("import", ImportCommand::new),

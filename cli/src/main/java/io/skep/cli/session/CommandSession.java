@@ -19,6 +19,7 @@ import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
 import io.skep.drivers.price.PriceList;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
@@ -27,11 +28,13 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
+import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.plan.RejectionTracker;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.BackendStateStore;
@@ -382,6 +385,17 @@ public final class CommandSession implements AutoCloseable {
             reporter.diagnostics(emptyStateGuard.check(result.plan().orElseThrow()), Sources.NONE);
         }
         result.plan().ifPresent(this::requireKeys);
+        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded));
+    }
+
+    /** Plans against an empty state that is not stored. If there are errors, reports them and returns empty. */
+    public Optional<Plan> planWithoutState(Topology topology, LoadedTopology loaded, State empty) {
+        PlanResult result = new Planner(
+                        types(), rejectionTracker.rules(), loaded.resolver(), new SecretDigest(empty.lineage()))
+                .plan(topology, empty, new TreeMap<>(), options.toPlanOptions(false));
+        if (result.plan().isEmpty()) {
+            reporter.diagnostics(result.diagnostics().list(), loaded.sources());
+        }
         return result.plan().filter(plan -> satisfiesPolicies(plan, loaded));
     }
 

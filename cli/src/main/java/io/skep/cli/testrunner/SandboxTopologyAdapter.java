@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * that build image archives are not run, nor are hooks. Each archive that the topology names is created as an empty archive in the
  * sandbox directory.
  */
-final class SandboxTopologyAdapter {
+public final class SandboxTopologyAdapter {
 
     private final Path directory;
     private final Path topologyDirectory;
@@ -36,13 +36,13 @@ final class SandboxTopologyAdapter {
      * @param directory the sandbox directory, against which paths are resolved
      * @param topologyDirectory the directory in which build contexts are found
      */
-    SandboxTopologyAdapter(Path directory, Path topologyDirectory) {
+    public SandboxTopologyAdapter(Path directory, Path topologyDirectory) {
         this.topologyDirectory = topologyDirectory;
         this.directory = directory;
     }
 
     /** Creates the empty archives and returns the topology without its imports. */
-    Topology prepare(Topology topology) {
+    public Topology prepare(Topology topology) {
         Directives directives = topology.directives();
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
         resources.replaceAll((_, resource) -> prepareResource(resource));

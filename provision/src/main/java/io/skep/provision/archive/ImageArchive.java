@@ -1,6 +1,7 @@
 package io.skep.provision.archive;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -15,6 +17,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The images in an archive written by {@code docker save}, as listed in its {@code manifest.json}. The archive may be
@@ -63,6 +66,35 @@ public record ImageArchive(List<Image> images) {
             tar.putArchiveEntry(entry);
             tar.write(emptyManifest);
             tar.closeArchiveEntry();
+        }
+    }
+
+    /**
+     * Copies an archive of one image, and gives the image a single tag. The copy omits the OCI index, which
+     * has names of its own, so that every image store reads the manifest.
+     */
+    public static void copyWithTag(Path from, Path to, String tag) throws IOException {
+        try (TarArchiveInputStream in = new TarArchiveInputStream(openStream(from));
+                TarArchiveOutputStream out =
+                        new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(to), 1 << 16))) {
+            out.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+            out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (entry.getName().equals("manifest.json")) {
+                    JsonNode manifest = JSON.readTree(in.readAllBytes());
+                    manifest.forEach(
+                            image -> ((ObjectNode) image).putArray("RepoTags").add(tag));
+                    byte[] bytes = JSON.writeValueAsBytes(manifest);
+                    entry.setSize(bytes.length);
+                    out.putArchiveEntry(entry);
+                    out.write(bytes);
+                    out.closeArchiveEntry();
+                } else if (!Set.of("index.json", "oci-layout", "repositories").contains(entry.getName())) {
+                    out.putArchiveEntry(entry);
+                    in.transferTo(out);
+                    out.closeArchiveEntry();
+                }
+            }
         }
     }
 

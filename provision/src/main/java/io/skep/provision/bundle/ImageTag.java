@@ -1,7 +1,7 @@
 package io.skep.provision.bundle;
 
 /** Normalizes image references to the form that an engine reports after loading the image. */
-final class ImageTag {
+public final class ImageTag {
 
     private ImageTag() {}
 
@@ -9,7 +9,7 @@ final class ImageTag {
      * Normalizes a reference and drops its digest. Both {@code redis} and {@code docker.io/library/redis} become {@code
      * redis:latest}.
      */
-    static String normalize(String reference) {
+    public static String normalize(String reference) {
         String name = reference
                 .replaceFirst("@.*", "")
                 .replaceFirst("^(index\\.)?docker\\.io/", "")

@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,6 +118,16 @@ public class EngineReader {
             }
         }
         return objects;
+    }
+
+    /** Writes a response of any size, such as a saved image, to a stream. */
+    public void download(ApiPath path, Duration timeout, OutputStream out)
+            throws RemoteException, InterruptedException {
+        ApiRequest request = new ApiRequest("GET", withVersionPrefix(path), "");
+        exchange.stream(request, timeout, (head, body) -> {
+            checkStatus(request, head, body);
+            return body.transferTo(out);
+        });
     }
 
     /**

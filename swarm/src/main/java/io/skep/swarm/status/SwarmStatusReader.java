@@ -35,6 +35,14 @@ public final class SwarmStatusReader {
         };
     }
 
+    /** Reads the status without querying the other hosts, or returns empty if no manager can report it. */
+    public static Optional<SwarmStatus> readFromManagerOnly(ReadContext context)
+            throws RemoteException, InterruptedException {
+        return Managers.find(context) instanceof Managers.SearchResult.Reached reached
+                ? Optional.of(readFromManager(context, reached, false))
+                : Optional.empty();
+    }
+
     /** Reads the status. Unless {@code queryHosts} is set, the nodes have no engine error and no certificate. */
     static SwarmStatus readFromManager(ReadContext context, Managers.SearchResult.Reached reached, boolean queryHosts)
             throws RemoteException, InterruptedException {

@@ -1,0 +1,263 @@
+package io.skep.cli.rehearsal;
+
+import io.skep.cli.connection.HostConnections;
+import io.skep.cli.connection.SshHostConnections;
+import io.skep.plans.apply.Hosts;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.refresh.RefreshView;
+import io.skep.plans.core.runtime.Event;
+import io.skep.plans.core.runtime.EventListener;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.ResourceOutputs;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.status.NodeStatus;
+import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.status.SwarmStatusReader;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Samples the copy's services and managers while the change is applied: around every step, and on lab hosts several
+ * times a second. Thread-safe.
+ */
+final class AvailabilityMonitor implements EventListener, AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    private final OperationContext copy;
+    private final Ownership ownership;
+    private final Optional<HostConnections> ownConnections;
+    private final Set<Address> restarted;
+    private final Map<String, Address> restartingByStep = new ConcurrentHashMap<>();
+    private final AtomicBoolean stateChanged = new AtomicBoolean(true);
+    private final SortedMap<String, Long> before = new TreeMap<>();
+    private final SortedMap<String, Long> lowest = new TreeMap<>();
+    private final SortedMap<String, Long> latest = new TreeMap<>();
+    private final Map<String, String> taskErrors = new TreeMap<>();
+    private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
+    private ResourceOutputs outputs = new ResourceOutputs();
+    private volatile List<NodeStatus> managers = List.of();
+    private final AtomicReference<Optional<RehearsalReport.QuorumMargin>> quorum =
+            new AtomicReference<>(Optional.empty());
+    private volatile boolean stopping;
+    private volatile Optional<RuntimeException> failure = Optional.empty();
+
+    AvailabilityMonitor(OperationContext copy, Plan plan, boolean simulated) {
+        this.ownership = new Ownership(plan.topology(), plan.lineage());
+        // A read on the apply's own connections could start an engine that a step has stopped.
+        this.ownConnections = simulated ? Optional.empty() : Optional.of(new SshHostConnections());
+        ownConnections.ifPresent(HostConnections::watch);
+        this.copy = new OperationContext(
+                copy.directory(),
+                copy.dataDirectory(),
+                copy.types(),
+                copy.rules(),
+                copy.store(),
+                ownConnections.<Hosts>map(hosts -> hosts).orElse(copy.hosts()),
+                copy.credentials(),
+                copy.environment(),
+                copy.resolver(),
+                _ -> {},
+                copy.clock(),
+                copy.lineageGenerator(),
+                1,
+                Duration.ZERO);
+        this.restarted = plan.changes().stream()
+                .filter(change -> EngineOutage.describe(change).isPresent())
+                .map(Change::address)
+                .collect(Collectors.toSet());
+    }
+
+    /** Takes the first sample, and keeps sampling lab hosts until {@link #finish} or {@link #close}. */
+    void start() throws InterruptedException {
+        sampleOrFail();
+        synchronized (this) {
+            before.putAll(latest);
+            lowest.putAll(latest);
+        }
+        if (ownConnections.isPresent()) {
+            poller.start();
+        }
+    }
+
+    /** Takes the last sample. If no manager responds, the sample before it stands. */
+    void finish() throws InterruptedException {
+        stopPolling();
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        stateChanged.set(true);
+        sample();
+    }
+
+    @Override
+    public void onEvent(Event event) {
+        switch (event) {
+            case Event.StepStarted(String id, Step step) -> {
+                if (restarted.contains(step.address())) {
+                    restartingByStep.put(id, step.address().as("host"));
+                    // A restart can be over before a sample or the other managers notice it.
+                    recordQuorum(NodeStatus::reachable);
+                }
+            }
+            case Event.StepCompleted completed -> stepEnded(completed.id());
+            case Event.StepFailed failed -> stepEnded(failed.id());
+            default -> {}
+        }
+    }
+
+    private void stepEnded(String id) {
+        restartingByStep.remove(id);
+        stateChanged.set(true);
+        if (ownConnections.isEmpty()) {
+            try {
+                sample();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void poll() {
+        try {
+            while (!stopping) {
+                sample();
+                copy.clock().pause(INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            failure = Optional.of(e);
+        }
+    }
+
+    private void sampleOrFail() throws InterruptedException {
+        if (!sample() && !readContext().outputs("node").isEmpty()) {
+            throw new UserError(
+                    "No manager of the copy responds, so the change was not rehearsed. Run `skep rehearse` again.");
+        }
+    }
+
+    /** Returns whether a manager responded. */
+    private synchronized boolean sample() throws InterruptedException {
+        ReadContext context = readContext();
+        Optional<SwarmStatus> status = readStatus(context);
+        if (status.isEmpty()) {
+            Set<String> responding = new HashSet<>();
+            for (NodeStatus manager : managers) {
+                if (manager.host().isPresent()
+                        && responds(context, manager.host().get())) {
+                    responding.add(manager.id());
+                }
+            }
+            recordQuorum(manager -> responding.contains(manager.id()));
+            return false;
+        }
+        managers = status.get().nodes().stream().filter(NodeStatus::manager).toList();
+        recordQuorum(NodeStatus::reachable);
+        latest.clear();
+        status.get().services().stream()
+                .filter(service -> !service.mode().endsWith("job"))
+                .forEach(service -> latest.put(service.name(), service.running()));
+        status.get().services().stream()
+                .filter(service -> service.failures().count() > 0)
+                .forEach(service ->
+                        taskErrors.put(service.name(), service.failures().lastError()));
+        lowest.replaceAll((name, count) -> Math.min(count, latest.getOrDefault(name, 0L)));
+        return true;
+    }
+
+    private static Optional<SwarmStatus> readStatus(ReadContext context) throws InterruptedException {
+        try {
+            return SwarmStatusReader.readFromManagerOnly(context);
+        } catch (RemoteException _) {
+            // This is expected during an election. The caller asks each manager instead.
+            return Optional.empty();
+        }
+    }
+
+    private static boolean responds(ReadContext context, Address host) throws InterruptedException {
+        try {
+            return Membership.of(HostEngines.reader(context, host)).isActive();
+        } catch (RemoteException _) {
+            return false;
+        }
+    }
+
+    private void recordQuorum(Predicate<NodeStatus> isUp) {
+        List<NodeStatus> current = managers;
+        if (current.isEmpty()) {
+            return;
+        }
+        long up = current.stream()
+                .filter(isUp)
+                .filter(manager ->
+                        manager.host().filter(restartingByStep::containsValue).isEmpty())
+                .count();
+        RehearsalReport.QuorumMargin now = new RehearsalReport.QuorumMargin((int) up, current.size());
+        quorum.updateAndGet(
+                least -> least.filter(prior -> prior.margin() <= now.margin()).or(() -> Optional.of(now)));
+    }
+
+    private synchronized ReadContext readContext() {
+        if (stateChanged.getAndSet(false)) {
+            ResourceOutputs loaded = new ResourceOutputs();
+            copy.store()
+                    .load()
+                    .ifPresent(state ->
+                            state.resources().forEach((address, stored) -> loaded.merge(address, stored.outputs())));
+            outputs = loaded;
+        }
+        return new RefreshView(copy, ownership, outputs, Map.of());
+    }
+
+    synchronized List<RehearsalReport.ReplicaCounts> services() {
+        return Stream.concat(before.keySet().stream(), latest.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name -> new RehearsalReport.ReplicaCounts(
+                        name,
+                        Optional.ofNullable(before.get(name)),
+                        Optional.ofNullable(lowest.get(name)),
+                        Optional.ofNullable(latest.get(name)),
+                        Optional.ofNullable(taskErrors.get(name))))
+                .toList();
+    }
+
+    Optional<RehearsalReport.QuorumMargin> quorum() {
+        return quorum.get();
+    }
+
+    private void stopPolling() throws InterruptedException {
+        if (poller.isAlive()) {
+            stopping = true;
+            poller.join();
+        }
+    }
+
+    @Override
+    public void close() {
+        stopping = true;
+        ownConnections.ifPresent(HostConnections::close);
+    }
+}

@@ -1,0 +1,194 @@
+package io.skep.cli.rehearsal;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hook.HookType;
+import io.skep.plans.hook.Hooks;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageType;
+import io.skep.swarm.build.NodeImagesType;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.service.spec.NetworkMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Turns the real cluster's resources into those of the copy. The same resource always gives the same result. */
+final class CopyAdapter {
+    /** The kinds that are known to act only on the copy. Any other kind is left out. */
+    private static final Set<String> KINDS = Set.of(
+            "host",
+            "engine",
+            "node",
+            "swarm",
+            "tls",
+            "client",
+            "network",
+            "secret",
+            "config",
+            "service",
+            ImageType.KIND,
+            HookType.KIND);
+    /** The kinds that run containers or storage plug-ins which lab hosts could not keep away from real systems. */
+    private static final Set<String> SIMULATED_KINDS = Set.of("volume", "config_network", "legacy_swarm");
+
+    private static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "bridge", "none");
+
+    private final PendingChange change;
+    private final boolean simulated;
+    private final CopyDifferences differences;
+    private final PlaceholderSecrets secrets;
+
+    CopyAdapter(PendingChange change, boolean simulated, CopyDifferences differences) {
+        this.change = change;
+        this.simulated = simulated;
+        this.differences = differences;
+        this.secrets = new PlaceholderSecrets(change, differences);
+    }
+
+    SortedMap<Address, Resource> adapt(SortedMap<Address, Resource> real) {
+        SortedMap<Address, Resource> copy = new TreeMap<>(real);
+        copy.keySet().removeIf(this::isLeftOut);
+        Set<Address> kept = Set.copyOf(copy.keySet());
+        copy.replaceAll((_, resource) -> adapt(secrets.replaceIn(resource), kept));
+        List.copyOf(copy.values()).forEach(resource -> addStandIns(resource, copy));
+        copy.replaceAll((address, resource) -> new Resource(
+                address,
+                resource.spec(),
+                resource.dependencies().stream()
+                        .filter(dependency -> copy.containsKey(dependency))
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                resource.location()));
+        return copy;
+    }
+
+    static boolean isPredefinedNetwork(Address address) {
+        return address.kind().equals("network") && PREDEFINED_NETWORKS.contains(ObjectNames.dockerName(address));
+    }
+
+    private boolean isLeftOut(Address address) {
+        String kind = address.kind();
+        if (KINDS.contains(kind) || (simulated && SIMULATED_KINDS.contains(kind))) {
+            return isPredefinedNetwork(address);
+        }
+        switch (kind) {
+            case NodeImagesType.KIND, "expiry" -> {}
+            case "archive" ->
+                differences.add(address, "Image archives are not built. Existing files are used as they are.");
+            case "firewall", "firewall_member" ->
+                differences.add(address, "Firewalls are left out, because their addresses do not apply to the copy.");
+            default -> differences.add(address, "The copy has no " + kind + " resources.");
+        }
+        return true;
+    }
+
+    private Resource adapt(Resource resource, Set<Address> kept) {
+        Address address = resource.address();
+        Entries spec = (Entries) withoutReferencesOutside(resource.spec(), kept);
+        Entries adapted = switch (address.kind()) {
+            case "host" -> host(address, spec);
+            case "node" ->
+                differences.remove(
+                        address,
+                        spec,
+                        "Nodes use the copy's own addresses.",
+                        "advertise_addr",
+                        "listen_addr",
+                        "data_path_addr");
+            case "swarm", "tls" ->
+                differences.remove(address, spec, "The copy has a CA of its own.", "ca", "external_ca");
+            case HookType.KIND -> {
+                differences.add(address, "Hooks do not run.");
+                yield Hooks.disable(spec);
+            }
+            default -> spec;
+        };
+        return resource.withSpec(
+                simulated
+                        ? adapted
+                        : new LabAdapter(address, differences)
+                                .adapt(adapted, change.hasDriver(address.as("host"), "lab")));
+    }
+
+    /** A reference to a resource that the copy does not have, such as an image that is not rebuilt, keeps its real value. */
+    private Value withoutReferencesOutside(Value value, Set<Address> kept) {
+        return switch (value) {
+            case Value.Later later
+            when later.origins().stream().anyMatch(origin -> !kept.contains(Address.parse(origin.resource()))) ->
+                change.resolve(later);
+            case Entries entries -> {
+                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
+                result.replaceAll((_, inner) -> withoutReferencesOutside(inner, kept));
+                yield new Entries(result);
+            }
+            case Value.Items(List<Value> items) ->
+                new Value.Items(items.stream()
+                        .map(item -> withoutReferencesOutside(item, kept))
+                        .toList());
+            default -> value;
+        };
+    }
+
+    private Entries host(Address address, Entries real) {
+        String driver = simulated ? "simulated" : "lab";
+        SortedMap<String, Value> settings = new TreeMap<>();
+        if (Values.textOf(real, "driver").filter(driver::equals).isPresent()) {
+            settings.putAll(Values.entriesOf(real, "settings").entries());
+            if (settings.keySet().removeAll(Set.of("publish_ports", "subnet", "address"))) {
+                differences.add(address, "Hosts have other addresses, and publish no ports on this machine.");
+            }
+        } else {
+            differences.add(
+                    address,
+                    (simulated ? "Hosts are simulated" : "Hosts are Debian 12 containers on this machine")
+                            + ", without the real operating system, size, network or cloud resources.");
+        }
+        return Entries.NONE
+                .with("driver", Values.text(driver))
+                .with("name", real.get("name"))
+                .with("settings", new Entries(settings))
+                .with("access", Entries.NONE)
+                .with("ready", Values.bool(true));
+    }
+
+    /** Creates the networks, secrets and configs that a service uses but that were created outside the topology. */
+    private void addStandIns(Resource service, SortedMap<Address, Resource> copy) {
+        if (!service.address().kind().equals("service")) {
+            return;
+        }
+        List<Address> used = new ArrayList<>(NetworkMapper.dependencies(service.spec()));
+        for (String kind : List.of("secret", "config")) {
+            for (Value item : Values.itemsOf(service.spec(), kind)) {
+                if (item instanceof Entries block) {
+                    Values.textOf(block, "source")
+                            .ifPresent(source -> used.add(ObjectNames.resolveReference(kind, source)));
+                }
+            }
+        }
+        used.removeIf(CopyAdapter::isPredefinedNetwork);
+        for (Address address : used) {
+            if (!copy.containsKey(address) && isExternal(address)) {
+                differences.add(address, "Objects that were created outside the topology are stand-ins.");
+                Entries spec = address.kind().equals("network")
+                        ? Entries.NONE.with("driver", Values.text("overlay"))
+                        : Entries.NONE.with("value", Values.text("placeholder"));
+                copy.put(address, new Resource(address, spec, new TreeSet<>(Set.of(Cluster.ADDRESS)), ""));
+            }
+        }
+        used.addAll(service.dependencies());
+        copy.put(
+                service.address(),
+                new Resource(service.address(), service.spec(), new TreeSet<>(used), service.location()));
+    }
+
+    private boolean isExternal(Address address) {
+        return !change.topology().resources().containsKey(address);
+    }
+}

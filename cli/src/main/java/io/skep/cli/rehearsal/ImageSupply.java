@@ -1,0 +1,180 @@
+package io.skep.cli.rehearsal;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.archive.ImageArchive;
+import io.skep.provision.bundle.ImageTag;
+import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Brings the services' images to lab hosts, as archives that their engines preload. An image comes from a real node if
+ * one has it, and otherwise from the local engine. The lab hosts pull any other image, without credentials.
+ */
+final class ImageSupply {
+    private static final Duration SAVE_TIMEOUT = Duration.ofHours(2);
+
+    private final ReadContext real;
+    private final Path directory;
+    private final CopyDifferences differences;
+    private final Map<String, String> copiedNames = new HashMap<>();
+    private final List<String> archives = new ArrayList<>();
+    private final Map<EngineLocation, Optional<EngineReader>> engines = new HashMap<>();
+
+    /** Creates a supply that reads the real cluster through {@code real}, and writes archives to the directory. */
+    ImageSupply(ReadContext real, Path directory, CopyDifferences differences) {
+        this.real = real;
+        this.directory = directory;
+        this.differences = differences;
+    }
+
+    /** Saves the images of the services that no archive of the topology provides. */
+    void collect(Collection<Resource> resources) throws RemoteException, InterruptedException {
+        try {
+            Set<String> preloaded = new HashSet<>();
+            for (String file : resources.stream()
+                    .flatMap(resource -> existingArchives(resource).stream())
+                    .distinct()
+                    .toList()) {
+                ImageArchive.read(real.directory().resolve(file))
+                        .images()
+                        .forEach(image -> preloaded.addAll(image.tags()));
+            }
+            for (Resource resource : resources) {
+                if (resource.address().kind().equals("service")
+                        && resource.spec().get("image") instanceof Value.Text(String name)) {
+                    ImageName image = new ImageName(name);
+                    if (!copiedNames.containsKey(name)
+                            && (image.hasDigest() || !preloaded.contains(ImageTag.normalize(name)))) {
+                        copiedNames.put(name, save(resource.address(), image));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UserError("Cannot prepare the images for the rehearsal: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the resource with the saved images in place of the real ones. */
+    Resource useIn(Resource resource) {
+        Entries spec = resource.spec();
+        return resource.withSpec(
+                switch (resource.address().kind()) {
+                    case "engine" ->
+                        spec.with(
+                                "preload",
+                                Values.texts(Stream.concat(existingArchives(resource).stream(), archives.stream())
+                                        .toList()));
+                    case "service" ->
+                        (spec.get("image") instanceof Value.Text(String name)
+                                        ? spec.with("image", Values.text(copiedNames.getOrDefault(name, name)))
+                                        : spec)
+                                .with("resolve_image", Values.text("never"));
+                    default -> spec;
+                });
+    }
+
+    private List<String> existingArchives(Resource resource) {
+        List<String> files = new ArrayList<>(
+                resource.address().kind().equals("engine") ? Values.textsOf(resource.spec(), "preload") : List.of());
+        if (files.removeIf(file -> !Files.isRegularFile(real.directory().resolve(file)))) {
+            differences.add(
+                    resource.address(),
+                    "Archives that do not exist are not preloaded. `skep apply -target=archive.NAME` builds one.");
+        }
+        return files;
+    }
+
+    /** Saves an image if an engine has it, and returns the name by which the copy knows it. */
+    private String save(Address service, ImageName image) throws IOException, RemoteException, InterruptedException {
+        List<EngineLocation> locations = new ArrayList<>();
+        real.outputs("node").keySet().forEach(node -> locations.add(EngineLocation.of(node)));
+        locations.add(EngineLocation.LOCAL);
+        for (EngineLocation location : locations) {
+            Optional<EngineReader> engine = engine(location, service);
+            Optional<ObjectNode> found =
+                    engine.isEmpty() ? Optional.empty() : engine.get().find(image.inspectPath());
+            if (found.isPresent() && runsHere(found.get(), service)) {
+                if (location.equals(EngineLocation.LOCAL)) {
+                    differences.add(
+                            service, "An image comes from the local engine. The real nodes may be unable to pull it.");
+                }
+                real.progress("Copying " + image.withoutDigest().text() + " from " + location.label());
+                return download(engine.orElseThrow(), found.get().path("Id").asString(""), image);
+            }
+        }
+        differences.add(
+                service,
+                "An image is pulled without credentials. If it is private, run `docker pull` on this machine first.");
+        return image.text();
+    }
+
+    private boolean runsHere(ObjectNode image, Address service) throws RemoteException, InterruptedException {
+        Optional<EngineReader> local = engine(EngineLocation.LOCAL, service);
+        return local.isEmpty()
+                || new EngineImages(local.get())
+                        .nativePlatform()
+                        .canRun(Platform.parse(image.path("Os").asString("") + "/"
+                                + image.path("Architecture").asString("")));
+    }
+
+    private String download(EngineReader engine, String id, ImageName image)
+            throws IOException, RemoteException, InterruptedException {
+        // An engine does not know the registry's digest of a loaded image, so a tag takes its place.
+        String name = image.hasDigest()
+                ? image.repository() + ":"
+                        + image.text().substring(image.text().indexOf('@') + 1).replace(':', '-')
+                : image.repository() + ":" + image.tag();
+        Path saved = directory.resolve("saved.tar");
+        Path archive = directory.resolve("image-" + archives.size() + ".tar");
+        try (OutputStream out = Files.newOutputStream(saved)) {
+            engine.download(ApiPath.to("/images", id, "get"), SAVE_TIMEOUT, out);
+        }
+        ImageArchive.copyWithTag(saved, archive, ImageTag.normalize(name));
+        Files.delete(saved);
+        archives.add(archive.toString());
+        return image.hasDigest() ? name : image.text();
+    }
+
+    private Optional<EngineReader> engine(EngineLocation location, Address service) throws InterruptedException {
+        if (!engines.containsKey(location)) {
+            try {
+                EngineReader engine = location.reader(real);
+                engine.info();
+                engines.put(location, Optional.of(engine));
+            } catch (RemoteException e) {
+                differences.add(
+                        location.host().orElse(service),
+                        "No images come from " + location.label() + ": " + ErrorText.of(e) + ".");
+                engines.put(location, Optional.empty());
+            }
+        }
+        return engines.getOrDefault(location, Optional.empty());
+    }
+}

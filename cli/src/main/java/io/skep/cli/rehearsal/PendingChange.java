@@ -1,0 +1,175 @@
+package io.skep.cli.rehearsal;
+
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateBuilder;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The change that an apply would make to the real cluster, as two sets of resources.
+ *
+ * @param state the real state, with the topology's {@code moved} blocks applied
+ * @param plan the plan for the real cluster
+ * @param resolver computes the topology's deferred values
+ */
+public record PendingChange(Topology topology, State state, Plan plan, ValueResolver resolver) {
+
+    /** Creates the change. A move changes no infrastructure, so the copy starts with the new addresses. */
+    public static PendingChange of(Topology topology, State state, Plan plan, ValueResolver resolver) {
+        StateBuilder moved = new StateBuilder(state);
+        plan.metadata().stateUpdates().stream()
+                .filter(update ->
+                        update instanceof JournalEntry.Moved move && !move.to().isDeposed())
+                .forEach(move -> moved.apply(state.serial(), move));
+        return new PendingChange(topology, moved.build(), plan, resolver);
+    }
+
+    /** Returns whether every host is simulated, in which case lab hosts would not resemble them. */
+    public boolean isSimulated() {
+        return Stream.concat(topology.resources().keySet().stream(), state.resources().keySet().stream())
+                .filter(address -> address.kind().equals("host"))
+                .allMatch(host -> hasDriver(host, "simulated"));
+    }
+
+    /** Returns whether a host has this driver in the state or, if it is new, in the topology. */
+    boolean hasDriver(Address host, String driver) {
+        return state.resource(host)
+                .map(ResourceState::spec)
+                .or(() -> configured(host).map(Resource::spec))
+                .flatMap(spec -> Values.textOf(spec, "driver"))
+                .filter(driver::equals)
+                .isPresent();
+    }
+
+    /** Returns the resources as they were last applied, and those that the plan imports. */
+    SortedMap<Address, Resource> before(CopyDifferences differences) {
+        SortedMap<Address, Resource> resources = new TreeMap<>();
+        Map<Address, Change> changes =
+                plan.changes().stream().collect(Collectors.toMap(Change::address, change -> change));
+        for (ResourceState stored : state.resources().values()) {
+            Address address = stored.address();
+            // The source of an earlier build is gone, so the copy gets the finished image instead.
+            if (!address.isDeposed()
+                    && !address.kind().equals(ImageType.KIND)
+                    && stored.status() != ResourceStatus.MAKING) {
+                Entries spec = stored.spec();
+                if (stored.isPending()) {
+                    differences.add(
+                            address, "The last apply did not finish, so the copy may start from other settings.");
+                    if (address.kind().equals("service") && changes.get(address) instanceof Change.Update update) {
+                        spec = asObserved(spec, update.before());
+                    }
+                }
+                resources.put(address, withReferences(new Resource(address, spec, stored.dependencies(), "")));
+            }
+        }
+        for (Address imported : plan.metadata().imports().keySet()) {
+            configured(imported).ifPresent(resource -> resources.put(imported, resource));
+            differences.add(imported, "Imported resources are created from their configuration.");
+        }
+        return resources;
+    }
+
+    /** Returns the resources once the plan is applied. Whatever the plan leaves alone stays as it is in {@code before}. */
+    SortedMap<Address, Resource> after(SortedMap<Address, Resource> before) {
+        SortedMap<Address, Resource> resources = new TreeMap<>(before);
+        for (Change change : plan.changes()) {
+            Address address = change.address();
+            switch (change) {
+                case Change.Delete _, Change.Forget _ -> resources.remove(address);
+                case Change.Create _, Change.Update _, Change.Replace _ ->
+                    configured(address).ifPresent(resource -> resources.put(address, resource));
+                case Change.NoOp _ ->
+                    configured(address)
+                            .ifPresent(resource ->
+                                    resources.computeIfPresent(address, (_, prior) -> resource.withSpec(prior.spec())));
+            }
+        }
+        return resources;
+    }
+
+    /** Returns the value with the real resources' outputs in place of references to them. */
+    Value resolve(Value value) {
+        return new DeferredValues(
+                        resolver,
+                        address -> state.resource(address)
+                                .map(ResourceState::outputs)
+                                .orElse(Entries.NONE))
+                .resolveKnown(value);
+    }
+
+    /** Returns a resource of the topology. A service gets the digest that the plan pinned its image to. */
+    private Optional<Resource> configured(Address address) {
+        Resource planned = plan.desired().get(address);
+        return Optional.ofNullable(topology.resources().get(address))
+                .map(resource -> planned != null && resource.spec().get("image") instanceof Value.Text
+                        ? resource.withSpec(
+                                resource.spec().with("image", planned.spec().get("image")))
+                        : resource);
+    }
+
+    /** After a failed update, the state holds the spec that failed, and not the one that the swarm rolled back to. */
+    private static Entries asObserved(Entries stored, Entries observed) {
+        SortedMap<String, Value> spec = new TreeMap<>(observed.entries());
+        spec.keySet().retainAll(stored.entries().keySet());
+        return new Entries(spec);
+    }
+
+    /**
+     * The state holds the values of references, such as a real host's address. This puts back each reference that still
+     * has the stored value, so that it refers to the copy.
+     */
+    private Resource withReferences(Resource stored) {
+        Resource configured = topology.resources().get(stored.address());
+        if (configured == null) {
+            return stored;
+        }
+        Entries spec = (Entries) withReferences(stored.spec(), configured.spec());
+        SortedSet<Address> dependencies = new TreeSet<>(stored.dependencies());
+        OpaqueValues.origins(List.of(spec)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
+        return new Resource(stored.address(), spec, dependencies, configured.location());
+    }
+
+    private Value withReferences(Value stored, Value configured) {
+        if (configured instanceof Value.Later later) {
+            boolean namesBuild = later.origins().stream()
+                    .anyMatch(origin -> Address.parse(origin.resource()).kind().equals(ImageType.KIND));
+            return !namesBuild && resolve(configured).equals(stored) ? configured : stored;
+        } else if (stored instanceof Entries entries && configured instanceof Entries other) {
+            SortedMap<String, Value> result = new TreeMap<>(entries.entries());
+            result.replaceAll((key, value) -> withReferences(value, other.get(key)));
+            return new Entries(result);
+        } else if (stored instanceof Value.Items(List<Value> items)
+                && configured instanceof Value.Items(List<Value> others)) {
+            return new Value.Items(IntStream.range(0, items.size())
+                    .mapToObj(index -> index < others.size()
+                            ? withReferences(items.get(index), others.get(index))
+                            : items.get(index))
+                    .toList());
+        }
+        return stored;
+    }
+}

@@ -1,0 +1,121 @@
+package io.skep.cli.rehearsal;
+
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Replaces secrets and sensitive values. Equal values get the same placeholder and different values get different ones,
+ * so a rotation is a change on the copy too.
+ */
+final class PlaceholderSecrets {
+    private final PendingChange change;
+    private final CopyDifferences differences;
+    private final SecretDigest digests;
+    private final Map<String, Integer> numbersByDigest = new HashMap<>();
+
+    PlaceholderSecrets(PendingChange change, CopyDifferences differences) {
+        this.change = change;
+        this.differences = differences;
+        this.digests = new SecretDigest(change.state().lineage());
+    }
+
+    Resource replaceIn(Resource resource) {
+        Address address = resource.address();
+        Entries spec = resource.spec();
+        if (address.kind().equals("secret")) {
+            Value content = Stream.of("value", "base64", "driver", "unknown")
+                    .map(spec::get)
+                    .filter(value -> !(value instanceof Value.Nothing))
+                    .findFirst()
+                    .orElse(Value.NOTHING);
+            spec = Entries.NONE.with("labels", spec.get("labels")).with("value", text(digest(content)));
+        }
+        Resource configured = change.topology().resources().getOrDefault(address, resource);
+        Resource result = resource.withSpec((Entries) replace(spec, configured.spec()));
+        if (!result.equals(resource)) {
+            differences.add(address, "Secrets and sensitive values are placeholders.");
+        }
+        return result;
+    }
+
+    /** The state does not record whether a sensitive value is a list or a map, so {@code configured} supplies that. */
+    private Value replace(Value value, Value configured) {
+        Value shape = Values.revealed(configured);
+        return switch (value) {
+            case Value.Secret secret -> placeholder(digest(value), secret.inner());
+            case Value.Masked _ -> placeholder(digest(value), shape);
+            case Value.Later _
+            when isSensitive(value) || OpaqueValues.containsSecret(change.resolve(value)) -> text(digest(value));
+            case Entries entries -> {
+                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
+                result.replaceAll((key, inner) ->
+                        replace(inner, shape instanceof Entries other ? other.get(key) : Value.NOTHING));
+                yield new Entries(result);
+            }
+            case Value.Items(List<Value> items) -> {
+                List<Value> others = shape instanceof Value.Items(List<Value> list) ? list : List.of();
+                yield new Value.Items(IntStream.range(0, items.size())
+                        .mapToObj(index ->
+                                replace(items.get(index), index < others.size() ? others.get(index) : Value.NOTHING))
+                        .toList());
+            }
+            default -> value;
+        };
+    }
+
+    private static boolean isSensitive(Value value) {
+        return switch (value) {
+            case Value.Later later ->
+                later.source().expression().contains("sensitive(")
+                        || isSensitive(later.source().captured());
+            case Entries entries -> entries.entries().values().stream().anyMatch(PlaceholderSecrets::isSensitive);
+            case Value.Items(List<Value> items) -> items.stream().anyMatch(PlaceholderSecrets::isSensitive);
+            default -> OpaqueValues.containsSecret(value);
+        };
+    }
+
+    private Value placeholder(String digest, Value shape) {
+        return switch (Values.revealed(shape)) {
+            case Entries entries -> {
+                SortedMap<String, Value> result = new TreeMap<>(entries.entries());
+                result.replaceAll((key, inner) -> placeholder(digest + "." + key, inner));
+                yield new Entries(result);
+            }
+            case Value.Items(List<Value> items) ->
+                new Value.Items(IntStream.range(0, items.size())
+                        .mapToObj(index -> placeholder(digest + "." + index, items.get(index)))
+                        .toList());
+            case Value.Unique _ -> new Value.Items(List.of(text(digest)));
+            case Value.Numeric _ -> Values.number(number(digest));
+            case Value.Bool _ -> Values.bool(false);
+            default -> text(digest);
+        };
+    }
+
+    private String digest(Value value) {
+        return digests.of(Values.revealed(change.resolve(value)));
+    }
+
+    /** Sixteen letters and digits are valid base64 too. */
+    private Value text(String digest) {
+        return Values.text(String.format(Locale.ROOT, "placeholder%05d", number(digest)));
+    }
+
+    private int number(String digest) {
+        int next = numbersByDigest.size() + 1;
+        return numbersByDigest.computeIfAbsent(digest, _ -> next);
+    }
+}

@@ -1,0 +1,150 @@
+package io.skep.cli.rehearsal;
+
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.Table;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Renders the report of a rehearsal as text or JSON. */
+public final class RehearsalView {
+    private static final int LISTED_ADDRESSES = 5;
+
+    private RehearsalView() {}
+
+    public static String text(RehearsalReport report) {
+        List<String> sections = new ArrayList<>();
+        Table steps = new Table("STEP", "RESULT", "ACTION");
+        for (int index = 0; index < report.steps().size(); index++) {
+            RehearsalReport.StepResult step = report.steps().get(index);
+            steps.addRow(Integer.toString(index + 1), step.status(), step.title());
+        }
+        Table services = new Table("SERVICE", "BEFORE", "LOWEST", "AFTER");
+        report.services()
+                .forEach(counts -> services.addRow(
+                        counts.service(), cell(counts.before()), cell(counts.lowest()), cell(counts.after())));
+        Stream.of(steps, services).filter(table -> !table.isEmpty()).forEach(table -> sections.add(table.render()));
+        report.quorum()
+                .ifPresent(quorum -> sections.add("Lowest quorum margin: " + quorum.margin() + " (" + quorum.up()
+                        + " of " + quorum.managers() + (quorum.managers() == 1 ? " manager up" : " managers up")
+                        + (quorum.margin() < 0 ? ", no quorum)\n" : ")\n")));
+        sections.add("Not reproduced:\n  - " + generalDifference(report) + "\n" + differences(report.differences()));
+        if (!report.notRehearsed().isEmpty()) {
+            sections.add("Not rehearsed, because the copy does not have what changes:\n"
+                    + report.notRehearsed().stream()
+                            .map(address -> "  - " + address + "\n")
+                            .collect(Collectors.joining()));
+        }
+        report.failures()
+                .forEach(failure -> sections.add("Failed: " + failure.title() + " (" + failure.address() + ")\n"
+                        + failure.error().indent(2)));
+        report.services()
+                .forEach(service -> service.taskError()
+                        .ifPresent(error ->
+                                sections.add("The last failed task of " + service.service() + ": " + error + "\n")));
+        sections.add(summary(report));
+        return "\n" + String.join("\n", sections);
+    }
+
+    public static String summary(RehearsalReport report) {
+        String verdict = switch (report.exitCode()) {
+            case SUCCESS ->
+                report.steps().isEmpty() && !report.notRehearsed().isEmpty()
+                        ? "The rehearsal had nothing to try."
+                        : report.notRehearsed().isEmpty()
+                                ? "The rehearsal passed."
+                                : "The rehearsal passed, but covered only part of the change.";
+            case INTERRUPTED -> "The rehearsal was interrupted.";
+            default -> "The rehearsal failed.";
+        };
+        return verdict + " The real cluster was not changed.";
+    }
+
+    public static JsonWriter.Fields json(RehearsalReport report) {
+        List<JsonWriter.Fields> differences =
+                new ArrayList<>(List.of(difference(generalDifference(report), List.of())));
+        report.differences().forEach((text, addresses) -> differences.add(difference(text, addresses)));
+        return JsonWriter.object()
+                .with("hosts", report.simulated() ? "simulated" : "lab")
+                .with(
+                        "result",
+                        switch (report.exitCode()) {
+                            case SUCCESS -> "passed";
+                            case INTERRUPTED -> "interrupted";
+                            default -> "failed";
+                        })
+                .with(
+                        "steps",
+                        report.steps().stream()
+                                .map(step -> JsonWriter.object()
+                                        .with("address", step.address().toString())
+                                        .with("title", step.title())
+                                        .with("status", step.status()))
+                                .toList())
+                .with(
+                        "services",
+                        report.services().stream()
+                                .map(counts -> JsonWriter.object()
+                                        .with("name", counts.service())
+                                        .with("before", counts.before().orElse(null))
+                                        .with("lowest", counts.lowest().orElse(null))
+                                        .with("after", counts.after().orElse(null))
+                                        .with("task_error", counts.taskError().orElse(null)))
+                                .toList())
+                .with(
+                        "quorum",
+                        report.quorum()
+                                .map(quorum -> JsonWriter.object()
+                                        .with("lowest_margin", quorum.margin())
+                                        .with("up", quorum.up())
+                                        .with("managers", quorum.managers()))
+                                .orElse(null))
+                .with(
+                        "failures",
+                        report.failures().stream()
+                                .map(failure -> JsonWriter.object()
+                                        .with("address", failure.address().toString())
+                                        .with("title", failure.title())
+                                        .with("error", failure.error()))
+                                .toList())
+                .with("not_reproduced", differences)
+                .with(
+                        "not_rehearsed",
+                        report.notRehearsed().stream().map(Address::toString).toList());
+    }
+
+    /** Returns one line for each difference. */
+    static String differences(SortedMap<String, SortedSet<Address>> differences) {
+        StringBuilder lines = new StringBuilder();
+        differences.forEach((text, addresses) -> lines.append("  - " + text + " ("
+                + addresses.stream()
+                        .limit(LISTED_ADDRESSES)
+                        .map(Address::toString)
+                        .collect(Collectors.joining(", "))
+                + (addresses.size() > LISTED_ADDRESSES ? " and " + (addresses.size() - LISTED_ADDRESSES) + " more" : "")
+                + ")\n"));
+        return lines.toString();
+    }
+
+    private static String generalDifference(RehearsalReport report) {
+        return report.simulated()
+                ? "No container runs: images, health checks, mounts and data are not tried, and a service update is instant."
+                : "The copy has no data and no traffic, and its containers cannot reach outside networks.";
+    }
+
+    private static JsonWriter.Fields difference(String text, Collection<Address> addresses) {
+        return JsonWriter.object()
+                .with("description", text)
+                .with("addresses", addresses.stream().map(Address::toString).toList());
+    }
+
+    private static String cell(Optional<Long> count) {
+        return count.map(Object::toString).orElse("-");
+    }
+}
