@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -73,6 +74,19 @@ class BundledImagesRuleTest {
         assertThatThrownBy(() -> RequiredImages.of(resources))
                 .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("service.d (main.hcl:1:1) references image redis@sha256:ab by digest");
+    }
+
+    @Test
+    void a_built_image_needs_no_bundle() {
+        add(Address.of("service", "built"), imageFrom("image.app"));
+        add(Address.of("service", "late"), imageFrom("host.registry"));
+
+        assertThat(RequiredImages.of(resources).withUnknownImage()).containsExactly(Address.of("service", "late"));
+    }
+
+    private static Entries imageFrom(String resource) {
+        TreeSet<Value.Origin> origins = new TreeSet<>(List.of(new Value.Origin(resource, "name")));
+        return Entries.NONE.with("image", new Value.Later(new Value.Source(resource + ".name", Entries.NONE), origins));
     }
 
     private void addEngine(String name, String preload) {
