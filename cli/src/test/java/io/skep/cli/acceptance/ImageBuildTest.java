@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -25,10 +26,7 @@ class ImageBuildTest {
     private static final String TOPOLOGY = """
             skep { name = "built" }
 
-            variable "token" {
-              default   = "canary 'token'"
-              sensitive = true
-            }
+            variable "token" { sensitive = true }
 
             archive "base" {
               file  = "images/base.tar"
@@ -109,7 +107,7 @@ class ImageBuildTest {
         List<String> versions = example.lab().objectVersions("classic");
         write("Dockerfile", DOCKERFILE.replace("COPY", "RUN echo broken-$((6 * 7)) $TOKEN; exit 3\nCOPY"));
 
-        var result = example.skep().run("apply", "-auto-approve");
+        var result = skep().run("apply", "-auto-approve");
 
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.toString())
@@ -132,6 +130,7 @@ class ImageBuildTest {
                     .as(host)
                     .hasSize(2);
         }
+        assertThat(example.lab().exec("containerd", "docker", "image", "ls")).noneMatch(line -> line.startsWith("<none>"));
 
         example.lab().exec("classic", "docker", "service", "rollback", "--quiet", "web");
         assertPage("four");
@@ -140,18 +139,22 @@ class ImageBuildTest {
     @Test
     @Order(4)
     void destroy_removes_the_image_from_the_nodes_and_the_local_engine() throws Exception {
-        example.skep().succeed("destroy", "-auto-approve", "-target=image.app");
+        skep().succeed("destroy", "-auto-approve", "-target=image.app");
 
         assertThat(builtImages(example.lab().docker("image", "ls"))).isEmpty();
         assertThat(builtImages(example.lab().exec("classic", "docker", "image", "ls")))
                 .isEmpty();
     }
 
+    private Skep skep() {
+        return example.skep(Map.of("SKEP_VAR_token", "canary 'token'"));
+    }
+
     private String deploy(String page) throws Exception {
         write("page", page);
-        String output = example.skep().succeed("apply", "-auto-approve");
+        String output = skep().succeed("apply", "-auto-approve");
         assertPage(page);
-        example.skep().succeed("plan", "-detailed-exitcode");
+        skep().succeed("plan", "-detailed-exitcode");
         return output;
     }
 

@@ -7,11 +7,13 @@ import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,7 +63,7 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
         EngineImages images = new EngineImages(engine);
         for (ImageName name : images.built()) {
             if (name.repository().equals(repository) && !retained.names().contains(name) && !images.isRunning(name)) {
-                engine.delete(name.removalPath());
+                remove(name);
             }
         }
     }
@@ -80,8 +82,25 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
                     context.progress(
                             "warning: " + name.text() + " stays on " + engine.host() + ", where a container runs it");
                 } else {
-                    engine.delete(name.removalPath());
+                    remove(name);
                 }
+            }
+        }
+    }
+
+    /** The containerd store only untags an image that the container of an ended task refers to, so its ID is removed too. */
+    private void remove(ImageName name) throws RemoteException, InterruptedException {
+        Optional<ImageName> id = engine.find(name.inspectPath()).map(image -> new ImageName(image.path("Id").asString("")));
+        engine.delete(name.removalPath());
+        if (id.isEmpty() || engine.find(id.get().inspectPath()).filter(image -> image.path("RepoTags").isEmpty()).isEmpty()) {
+            return;
+        }
+        try {
+            engine.delete(id.get().removalPath());
+        } catch (EngineError e) {
+            // A conflict means that another image is built on this one, and still needs its layers.
+            if (e.status() != 409) {
+                throw e;
             }
         }
     }
