@@ -130,7 +130,8 @@ class ImageBuildTest {
                     .as(host)
                     .hasSize(2);
         }
-        assertThat(example.lab().exec("containerd", "docker", "image", "ls")).noneMatch(line -> line.startsWith("<none>"));
+        assertThat(example.lab().exec("containerd", "docker", "image", "ls"))
+                .noneMatch(line -> line.startsWith("<none>"));
 
         example.lab().exec("classic", "docker", "service", "rollback", "--quiet", "web");
         assertPage("four");
@@ -152,7 +153,8 @@ class ImageBuildTest {
 
     private String deploy(String page) throws Exception {
         write("page", page);
-        String output = skep().succeed("apply", "-auto-approve");
+        // Only the JSON output has every progress line.
+        String output = skep().succeed("apply", "-auto-approve", "-json");
         assertPage(page);
         skep().succeed("plan", "-detailed-exitcode");
         return output;

@@ -194,6 +194,21 @@ class BuiltImagesTest {
     }
 
     @Test
+    void destroying_a_host_spares_the_service_and_destroying_the_image_spares_the_nodes() throws IOException {
+        Fleet fleet = new Fleet(directory, BLOCKS);
+
+        fleet.runSuccessfully("destroy", "-auto-approve", "-target=host.w[1]");
+        assertThat(images(fleet, "m")).containsExactly(deployed(fleet));
+        fleet.runSuccessfully("destroy", "-auto-approve", "-target=image.app");
+
+        assertThat(fleet.swarm().objects("nodes")).hasSize(2);
+        assertThat(fleet.swarm().objects("services")).isEmpty();
+        assertThat(images(fleet, "m")).isEmpty();
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertConverged(fleet);
+    }
+
+    @Test
     void a_sensitive_argument_changes_the_image_and_is_stored_nowhere() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.edit(

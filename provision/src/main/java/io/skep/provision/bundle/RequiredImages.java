@@ -51,7 +51,8 @@ public record RequiredImages(SortedSet<String> names, List<Address> withUnknownI
 
     /** Returns whether the value comes from an {@code image} block, whose image reaches the nodes without a bundle. */
     private static boolean isBuilt(Value image) {
-        return OpaqueValues.origins(List.of(image)).stream().anyMatch(origin -> Address.parse(origin.resource()).kind().equals("image"));
+        return OpaqueValues.origins(List.of(image)).stream()
+                .anyMatch(origin -> Address.parse(origin.resource()).kind().equals("image"));
     }
 
     /** Returns a copy that also includes the images given with {@code -image}. */

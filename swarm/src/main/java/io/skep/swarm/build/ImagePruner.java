@@ -90,9 +90,13 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
 
     /** The containerd store only untags an image that the container of an ended task refers to, so its ID is removed too. */
     private void remove(ImageName name) throws RemoteException, InterruptedException {
-        Optional<ImageName> id = engine.find(name.inspectPath()).map(image -> new ImageName(image.path("Id").asString("")));
+        Optional<ImageName> id = engine.find(name.inspectPath())
+                .map(image -> new ImageName(image.path("Id").asString("")));
         engine.delete(name.removalPath());
-        if (id.isEmpty() || engine.find(id.get().inspectPath()).filter(image -> image.path("RepoTags").isEmpty()).isEmpty()) {
+        if (id.isEmpty()
+                || engine.find(id.get().inspectPath())
+                        .filter(image -> image.path("RepoTags").isEmpty())
+                        .isEmpty()) {
             return;
         }
         try {

@@ -151,7 +151,7 @@ public final class NodeImagesType implements ResourceType {
         return new PinnedSpec(Entries.NONE, errors);
     }
 
-    /** Services outlive the nodes that hold their images. */
+    /** A service outlives the nodes that hold its image, and a node outlives its images. */
     @Override
     public boolean replacesDependents() {
         return false;

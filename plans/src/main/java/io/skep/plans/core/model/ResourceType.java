@@ -141,7 +141,7 @@ public interface ResourceType {
         return false;
     }
 
-    /** Returns whether replacing the resource replaces its dependents too. Has no side effects. */
+    /** Returns whether replacing the resource, or destroying it with {@code -target}, does the same to its dependents. Has no side effects. */
     default boolean replacesDependents() {
         return true;
     }

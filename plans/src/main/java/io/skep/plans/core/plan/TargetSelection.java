@@ -87,7 +87,7 @@ final class TargetSelection {
             Address address = queue.remove();
             if (allAddresses.contains(address) && selected.add(address)) {
                 inputs.desired(address).ifPresent(resource -> queue.addAll(resource.dependencies()));
-                if (isRemoved(address)) {
+                if (isRemoved(address) && !dependentsOutlive(address)) {
                     dependents.getOrDefault(address, new TreeSet<>()).stream()
                             .filter(this::isRemoved)
                             .forEach(queue::add);
@@ -114,6 +114,11 @@ final class TargetSelection {
         TreeSet<Address> selected = new TreeSet<>(allAddresses);
         selected.removeAll(omitted);
         return selected;
+    }
+
+    private boolean dependentsOutlive(Address address) {
+        return !(changes.get(address) instanceof Change.Forget)
+                && !inputs.types().of(address).replacesDependents();
     }
 
     private boolean isRemoved(Address address) {
