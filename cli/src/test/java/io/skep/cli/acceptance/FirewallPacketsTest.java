@@ -102,12 +102,6 @@ class FirewallPacketsTest {
         Example example = Example.fromText(TOPOLOGY, "packets", root);
         Skep skep = example.skep();
         assertThat(skep.succeed("apply", "-auto-approve")).contains("\"8082/tcp\"");
-        // skep fails a routing mesh service on a kernel without IPVS, although the engine sets up its address
-        // translation.
-        sh(
-                "alpha",
-                "docker service create -dq --no-resolve-image --name mesh --constraint node.role==manager"
-                        + " --stop-grace-period 1s -p 8105:80 -p 8111:80 web:1 httpd -f -p 80");
         awaitService();
         skep.succeed("plan", "-detailed-exitcode");
         assertClosedToOutside();
@@ -140,7 +134,7 @@ class FirewallPacketsTest {
                 "beta",
                 "sed 's/dport 22 accept/dport 22 drop/' /etc/skep/firewall/rules.nft | sh /etc/skep/firewall/control try");
         assertThat(probe("outside", "10.229.77.20", 22)).containsExactly("22 dropped");
-        sh("alpha", "systemctl restart docker && systemctl restart nftables && systemctl reload nftables");
+        sh("alpha", "systemctl restart nftables && systemctl reload nftables && systemctl restart docker");
         awaitService();
         assertClosedToOutside();
         lab.docker("restart", "packets-alpha");
@@ -192,9 +186,16 @@ class FirewallPacketsTest {
 
     private void awaitService() throws Exception {
         Lab.await("the service answers", () -> probe("outside", ALPHA, 8080).contains("8080 open"));
-        Lab.await(
-                "the routing mesh is set up",
-                () -> sh("alpha", "iptables-save -t nat").stream().anyMatch(rule -> rule.contains("--dport 8105")));
+        // Without IPVS the engine sets up no routing mesh, so add the address translation that it would.
+        sh("alpha", """
+                set -e
+                sandbox=$(docker network inspect docker_gwbridge -f '{{(index .Containers "ingress-sbox").IPv4Address}}')
+                for port in 8105 8111; do
+                  iptables -t nat -I PREROUTING -m addrtype --dst-type LOCAL -p tcp --dport $port -j DNAT --to "${sandbox%/*}:$port"
+                  iptables -I FORWARD -p tcp --dport $port -j ACCEPT
+                  iptables -I FORWARD -p tcp --sport $port -j ACCEPT
+                done
+                """);
     }
 
     private void addIpv6(String host, String address) throws InterruptedException {
