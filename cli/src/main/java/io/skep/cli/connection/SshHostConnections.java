@@ -9,13 +9,19 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.ssh.SshConnections;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Connects to hosts over SSH, using the endpoints in their outputs. */
 public final class SshHostConnections implements HostConnections {
-    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Clouds report an instance as running before it boots, and cloud-init runs before sshd starts. */
+    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(5);
 
     private final SshConnections connections = SshConnections.fromEnvironment();
+    private final Set<Address> booting = ConcurrentHashMap.newKeySet();
     private volatile boolean watching;
 
     @Override
@@ -31,13 +37,26 @@ public final class SshHostConnections implements HostConnections {
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, BOOT_TIMEOUT, _ -> {});
+        return connect(host, outputs, _ -> {});
     }
 
     @Override
     public Connection connect(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        return connect(host, outputs, BOOT_TIMEOUT, onWait);
+        try {
+            return connect(host, outputs, timeoutFor(host), onWait);
+        } finally {
+            booting.remove(host);
+        }
+    }
+
+    @Override
+    public void expectBoot(Address host) {
+        booting.add(host);
+    }
+
+    Duration timeoutFor(Address host) {
+        return booting.contains(host) ? BOOT_TIMEOUT : TIMEOUT;
     }
 
     private Connection connect(Address host, Entries outputs, Duration timeout, Consumer<String> onWait)

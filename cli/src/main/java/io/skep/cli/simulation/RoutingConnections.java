@@ -12,6 +12,8 @@ import io.skep.plans.text.value.Value.Entries;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class RoutingConnections implements HostConnections {
     private @Nullable SimulationFile file;
     private @Nullable SimulatedFleet fleet;
     private @Nullable HostConnections delegate;
+    private final Set<Address> booting = ConcurrentHashMap.newKeySet();
     private boolean watching;
     private List<Long> loadedVersion = List.of();
 
@@ -100,17 +103,25 @@ public final class RoutingConnections implements HostConnections {
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.isSimulated(outputs)
-                ? fleet().connect(host, outputs)
-                : delegate().connect(host, outputs);
+        return connect(host, outputs, _ -> {});
     }
 
     @Override
     public Connection connect(Address host, Entries outputs, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        return SimulatedEndpoint.isSimulated(outputs)
-                ? fleet().connect(host, outputs)
-                : delegate().connect(host, outputs, onWait);
+        if (SimulatedEndpoint.isSimulated(outputs)) {
+            return fleet().connect(host, outputs);
+        }
+        if (booting.remove(host)) {
+            delegate().expectBoot(host);
+        }
+        return delegate().connect(host, outputs, onWait);
+    }
+
+    /** Only remembers the host, because a simulated one must not load the SSH library. */
+    @Override
+    public void expectBoot(Address host) {
+        booting.add(host);
     }
 
     @Override

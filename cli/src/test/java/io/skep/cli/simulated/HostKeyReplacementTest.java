@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +61,7 @@ class HostKeyReplacementTest {
     private final FakePace clock = new FakePace();
     private final Map<String, FakeSshd> servers = new ConcurrentHashMap<>();
     private final Map<Path, byte[]> filesAtKill = new HashMap<>();
+    private final List<String> calls = new CopyOnWriteArrayList<>();
     private SimulatedFleet fleet;
     private volatile boolean exposes = true;
 
@@ -80,6 +82,13 @@ class HostKeyReplacementTest {
         assertThat(skep("apply", "-auto-approve")).containsSubsequence("Switch a to its new SSH host key", "Install");
 
         assertOnlyTheNewKeyIsTrusted(FIRST_MACHINE);
+    }
+
+    @Test
+    void allows_for_a_slow_boot_before_the_first_contact() {
+        skep("apply", "-auto-approve");
+
+        assertThat(calls).startsWith("expect the boot of host.a", "connect to host.a");
     }
 
     @ParameterizedTest
@@ -287,10 +296,16 @@ class HostKeyReplacementTest {
         @Override
         public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
             String id = Values.textOf(outputs, "id").orElseThrow();
+            calls.add("connect to " + host);
             sshd(id).verify(outputs);
             Entries simulated =
                     outputs.with("host_key", Values.text(id.replace("simulated-", SimulatedDriver.HOST_KEY_PREFIX)));
             return sshd(id).serve(fleet.connect(host, simulated));
+        }
+
+        @Override
+        public void expectBoot(Address host) {
+            calls.add("expect the boot of " + host);
         }
 
         @Override

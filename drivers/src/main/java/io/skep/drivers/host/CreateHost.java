@@ -41,6 +41,9 @@ public record CreateHost(Address address, String driver, String name, Entries se
         Driver hostDriver = Drivers.named(driver);
         Site site = hostDriver.adopts() ? Site.adopting(context, settings) : Site.of(context, settings);
         Found host = ConcurrencyLimiter.create(hostDriver, site, tag);
+        if (!hostDriver.adopts()) {
+            context.expectBoot(address);
+        }
         return HostKeyStage.keepTrust(HostType.outputsOf(site, name, host), context.outputs(address));
     }
 

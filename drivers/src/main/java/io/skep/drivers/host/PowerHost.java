@@ -80,9 +80,11 @@ public record PowerHost(
         powerControl(driver, name).setPower(site, tag, desired);
         return switch (desired) {
             case OFF, KILLED, SAVED -> Entries.NONE;
-            case ON ->
-                HostKeyStage.keepTrust(
+            case ON -> {
+                context.expectBoot(address);
+                yield HostKeyStage.keepTrust(
                         HostType.outputsOf(site, name, requireReady(hostDriver, site, tag)), context.outputs(address));
+            }
         };
     }
 

@@ -23,6 +23,9 @@ public interface ApplyContext extends ReadContext {
      */
     Connection connect(Address host) throws RemoteException, InterruptedException;
 
+    /** Announces that a host was just created or started, so that the next {@link #connect} allows for a slow boot. */
+    default void expectBoot(Address host) {}
+
     /** Returns the entries with every deferred value resolved and every sensitive value revealed. */
     Entries resolve(Entries entries);
 

@@ -32,4 +32,7 @@ public interface Hosts {
             throws RemoteException, InterruptedException {
         return connect(host, outputs);
     }
+
+    /** Makes {@link #connect} wait longer than usual for a host that was just created or started. */
+    default void expectBoot(Address host) {}
 }

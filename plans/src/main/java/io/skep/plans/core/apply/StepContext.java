@@ -32,6 +32,11 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
     }
 
     @Override
+    public void expectBoot(Address host) {
+        view.context().hosts().expectBoot(host);
+    }
+
+    @Override
     public Entries resolve(Entries entries) {
         return deferredValues().reveal(entries);
     }
