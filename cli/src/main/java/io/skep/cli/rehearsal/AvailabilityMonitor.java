@@ -16,13 +16,17 @@ import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SwarmStatus;
 import io.skep.swarm.status.SwarmStatusReader;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +40,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Samples the copy's services and managers while the change is applied: around every step, and on lab hosts several
@@ -108,6 +113,30 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         }
         stateChanged.set(true);
         sample();
+        readTaskErrors();
+    }
+
+    /** Reads the task history, because a service's status no longer shows a failure once the service is rolled back. */
+    private synchronized void readTaskErrors() throws InterruptedException {
+        if (!(Managers.find(readContext()) instanceof Managers.SearchResult.Reached reached)) {
+            return;
+        }
+        try {
+            List<ObjectNode> tasks = reached.engine().list(ApiPath.to("/tasks"));
+            for (ObjectNode service : reached.engine().list(ApiPath.to("/services"))) {
+                tasks.stream()
+                        .filter(task -> task.path("ServiceID").equals(service.path("ID")))
+                        .filter(task -> Set.of("failed", "rejected")
+                                .contains(task.at("/Status/State").asString("")))
+                        .max(Comparator.comparingLong(
+                                task -> task.at("/Version/Index").asLong(0)))
+                        .ifPresent(task -> taskErrors.put(
+                                service.at("/Spec/Name").asString(""),
+                                task.at("/Status/Err").asString("")));
+            }
+        } catch (RemoteException e) {
+            latest.keySet().forEach(name -> taskErrors.put(name, "not known: " + ErrorText.of(e)));
+        }
     }
 
     @Override
@@ -179,10 +208,6 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         status.get().services().stream()
                 .filter(service -> !service.mode().endsWith("job"))
                 .forEach(service -> latest.put(service.name(), service.running()));
-        status.get().services().stream()
-                .filter(service -> service.failures().count() > 0)
-                .forEach(service ->
-                        taskErrors.put(service.name(), service.failures().lastError()));
         lowest.replaceAll((name, count) -> Math.min(count, latest.getOrDefault(name, 0L)));
         return true;
     }
