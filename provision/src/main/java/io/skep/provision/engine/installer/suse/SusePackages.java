@@ -94,11 +94,17 @@ public final class SusePackages implements EngineInstaller {
                 + "exit \"$installed\"\n");
     }
 
-    /** Downloads the engine's package alone, because zypper cannot resolve its dependencies while it is locked. */
+    /**
+     * Downloads the engine's package alone, because zypper cannot resolve its dependencies while it is locked. {@code
+     * zypper download} exits with 0 even if it fails, so a second call asks for the file, which only XML output names.
+     */
     @Override
     public Optional<Command> download(Optional<String> version, String listing) {
-        return Optional.of(
-                PackageScript.of(ZYPPER_FUNCTION + "zypp download docker" + versionSuffix(version, listing) + "\n"));
+        String spec = "docker" + versionSuffix(version, listing);
+        return Optional.of(PackageScript.of(ZYPPER_FUNCTION + "zypp download " + spec + " || exit\n"
+                + "zypp --xmlout download " + spec + " | grep \"<localfile path=\" > /dev/null && exit\n"
+                + "echo \"zypper could not download " + spec + "\" >&2\n"
+                + "exit 1\n"));
     }
 
     private static String versionSuffix(Optional<String> version, String listing) {

@@ -2,6 +2,7 @@ package io.skep.provision.engine.installer.suse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.remote.Command;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.facts.HostFacts;
 import java.nio.file.Path;
@@ -59,6 +60,20 @@ class SusePackagesTest {
                 .isEqualTo(104);
 
         assertThat(directory.resolve("ran")).content().endsWith("addlock docker containerd runc\n");
+    }
+
+    @Test
+    void a_download_fails_unless_zypper_names_the_file() throws Exception {
+        LocalShell shell = new LocalShell(directory);
+        Command download =
+                packages.download(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT).orElseThrow();
+
+        shell.stub("zypper", "case $* in *--xmlout*) echo '<localfile/>';; esac");
+        assertThat(shell.run(download))
+                .isEqualTo(new LocalShell.Result(1, "zypper could not download docker=28.3.3_ce-1.1\n"));
+
+        shell.stub("zypper", "case $* in *--xmlout*) echo '<localfile path=\"/var/cache/docker.rpm\"/>';; esac");
+        assertThat(shell.run(download)).isEqualTo(new LocalShell.Result(0, ""));
     }
 
     @Test
