@@ -25,6 +25,7 @@ final class MockBackend implements AutoCloseable {
     private final Map<String, byte[]> objects = new TreeMap<>();
     private BooleanSupplier down = () -> false;
     private boolean journalsDenied;
+    private boolean throttled;
 
     MockBackend() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
@@ -61,6 +62,11 @@ final class MockBackend implements AutoCloseable {
         down = condition;
     }
 
+    /** Makes the server respond to the next request with 429 and a wait of one second. */
+    synchronized void throttleOnce() {
+        throttled = true;
+    }
+
     /** Makes the server respond with 403 to every write of a journal object. */
     synchronized void denyJournalWrites() {
         journalsDenied = true;
@@ -86,6 +92,10 @@ final class MockBackend implements AutoCloseable {
             exchange.getResponseHeaders().set("ETag", etag);
             if (down.getAsBoolean()) {
                 send(exchange, 503, new byte[0]);
+            } else if (throttled) {
+                throttled = false;
+                exchange.getResponseHeaders().set("Retry-After", "1");
+                send(exchange, 429, new byte[0]);
             } else if (BUCKET.equals(path + "/")) {
                 send(exchange, 200, listing(exchange.getRequestURI().getQuery().replaceFirst(".*prefix=", "")));
             } else if (exchange.getRequestMethod().equals("GET")) {

@@ -59,6 +59,20 @@ class SharedBackendTest {
     }
 
     @Tag("lab")
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "s3"})
+    void a_wait_that_the_server_asks_for_is_reported_on_standard_error(String type) throws IOException {
+        FakeFleetCli ann = checkout("ann", topology(NAME, type));
+        backend.throttleOnce();
+
+        Result result = ann.run("plan");
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.err()).containsOnlyOnce("Waiting 1s for the state in ");
+        assertThat(result.out()).doesNotContain("Waiting");
+    }
+
+    @Tag("lab")
     @Test
     void state_mv_and_rm_report_no_success_if_the_state_cannot_be_written() throws IOException {
         FakeFleetCli ann = checkout("ann", topology(NAME, "s3"));

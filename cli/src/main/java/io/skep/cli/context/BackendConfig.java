@@ -61,7 +61,8 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         return Backends.baseContext(
                 skep.context().environment(),
                 BundledServices.INSTALLED,
-                skep.context().clock());
+                skep.context().clock(),
+                skep::reportProgress);
     }
 
     /** Creates the state store for this backend. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,6 +33,7 @@ public final class SkepCommand {
     private volatile boolean changed;
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
+    private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
 
     public SkepCommand(CommandContext context) {
         this.context = context;
@@ -159,6 +161,19 @@ public final class SkepCommand {
     /** Returns the top-level command of a subcommand at any depth. */
     public static SkepCommand of(CommandSpec command) {
         return (SkepCommand) command.root().userObject();
+    }
+
+    /** Prints a progress message on standard error, unless a live display is open. */
+    void reportProgress(String line) {
+        liveDisplay.ifPresentOrElse(display -> display.accept(line), () -> {
+            context.err().println(line);
+            context.err().flush();
+        });
+    }
+
+    /** Sets the display that redraws the terminal, and would erase a message that is printed beside it. */
+    public void setLiveDisplay(Optional<Consumer<String>> display) {
+        liveDisplay = display;
     }
 
     /** Records that this run has begun to change infrastructure or the state. */

@@ -13,6 +13,7 @@ import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.PlanJson;
+import io.skep.cli.view.progress.LiveProgress;
 import io.skep.drivers.host.AccountCheck;
 import io.skep.drivers.host.EmptyStateGuard;
 import io.skep.drivers.price.FleetCost;
@@ -86,6 +87,9 @@ public final class CommandSession implements AutoCloseable {
                 .apply(skep.dataDirectory(), skep.context().clock());
         this.stateLocalizer = new StateLocalizer(skep);
         this.rejectionTracker = new RejectionTracker(components.rules());
+        if (reporter.display() instanceof LiveProgress display) {
+            skep.setLiveDisplay(Optional.of(display::print));
+        }
     }
 
     /**
@@ -419,6 +423,7 @@ public final class CommandSession implements AutoCloseable {
 
     @Override
     public void close() {
+        skep.setLiveDisplay(Optional.empty());
         connections.close();
         GeneratedKeys.keepOutOfGit(dataDirectory());
     }

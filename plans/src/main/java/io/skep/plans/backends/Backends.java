@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Lists the supported backend types and creates the state store that a topology's {@code state} block selects. */
@@ -116,7 +117,7 @@ public final class Backends {
         BackendType type = findType(block.type());
         validateAttributes(type, block.attributes());
         BackendContext context = baseContext.withBlock(block.attributes(), settings.topology(), settings.workspace());
-        return new RemoteBackendAdapter(type.createBackend(context), baseContext.clock());
+        return new RemoteBackendAdapter(type.createBackend(context), baseContext.clock(), baseContext.progress());
     }
 
     private static BackendType findType(String name) {
@@ -154,7 +155,9 @@ public final class Backends {
     }
 
     /** Returns a context with the environment but no backend attributes, for {@link #createStore}. */
-    public static BackendContext baseContext(Map<String, String> environment, BackendServices services, Pace clock) {
-        return new BackendContext(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, services, clock);
+    public static BackendContext baseContext(
+            Map<String, String> environment, BackendServices services, Pace clock, Consumer<String> progress) {
+        return new BackendContext(
+                new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, services, clock, progress);
     }
 }

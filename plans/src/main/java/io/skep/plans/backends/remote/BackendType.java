@@ -6,6 +6,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A type of remote state backend, configured by a block inside {@code skep { state { ... } }}. */
 public interface BackendType {
@@ -33,6 +34,7 @@ public interface BackendType {
      * @param topology the topology's name, with the workspace's name appended outside the default workspace
      * @param workspace the workspace's name, or {@code default}
      * @param services where a backend finds a client that is not on the class path
+     * @param progress receives a message, from any thread, before each wait that the server asks for
      */
     record BackendContext(
             Map<String, String> attributes,
@@ -40,7 +42,8 @@ public interface BackendType {
             String workspace,
             Map<String, String> environment,
             BackendServices services,
-            Pace clock) {
+            Pace clock,
+            Consumer<String> progress) {
         public BackendContext {
             attributes = Map.copyOf(attributes);
             environment = Map.copyOf(environment);
@@ -48,7 +51,7 @@ public interface BackendType {
 
         /** Returns a context for the given block, topology and workspace in the same environment. */
         public BackendContext withBlock(Map<String, String> block, String topologyName, String workspaceName) {
-            return new BackendContext(block, topologyName, workspaceName, environment, services, clock);
+            return new BackendContext(block, topologyName, workspaceName, environment, services, clock, progress);
         }
 
         /**

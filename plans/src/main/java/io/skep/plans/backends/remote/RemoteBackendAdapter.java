@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Implements {@link Backend} on top of a {@link RemoteBackend}, retrying failed requests.
@@ -44,8 +45,16 @@ public final class RemoteBackendAdapter implements Backend {
 
     private final RemoteBackend remote;
     private final Pace clock;
+    private final Consumer<String> progress;
 
+    /** Creates an adapter that does not report its waits. */
     public RemoteBackendAdapter(RemoteBackend remote, Pace clock) {
+        this(remote, clock, _ -> {});
+    }
+
+    /** Creates an adapter that sends a message to {@code progress} before each wait that the server asks for. */
+    public RemoteBackendAdapter(RemoteBackend remote, Pace clock, Consumer<String> progress) {
+        this.progress = progress;
         this.remote = remote;
         this.clock = clock;
     }
@@ -308,6 +317,8 @@ public final class RemoteBackendAdapter implements Backend {
         } else if (!wait.isPositive()) {
             return waitLeft;
         }
+        progress.accept("Waiting " + Math.ceilDiv(wait.toMillis(), 1000) + "s for the state in " + location()
+                + ", as its server asks");
         clock.pause(wait);
         return waitLeft.minus(wait);
     }

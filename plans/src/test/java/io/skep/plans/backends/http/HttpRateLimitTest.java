@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpRateLimitTest {
     private final FakePace clock = new FakePace();
     private final Instant start = clock.now();
+    private final List<String> progress = new CopyOnWriteArrayList<>();
     private StateServer server;
     private Backend backend;
 
@@ -32,7 +35,8 @@ class HttpRateLimitTest {
                         server.settings(),
                         Map.of("authorization", "Bearer token"),
                         JdkHttpTransport.forBackend(Duration.ofSeconds(20))),
-                clock);
+                clock,
+                progress::add);
     }
 
     @AfterEach
@@ -49,6 +53,8 @@ class HttpRateLimitTest {
 
         assertThat(clock.now()).isAfterOrEqualTo(start.plusSeconds(90));
         assertThat(server.isLocked()).isFalse();
+        assertThat(progress)
+                .containsExactly("Waiting 90s for the state in " + backend.location() + ", as its server asks");
     }
 
     @Test
@@ -66,5 +72,6 @@ class HttpRateLimitTest {
         server.throttle(wait, "GET");
 
         assertThat(backend.names()).isEmpty();
+        assertThat(progress).isEmpty();
     }
 }

@@ -36,7 +36,7 @@ class HttpWorkspacesTest {
                 settings,
                 directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.baseContext(Map.of("SKEP_HTTP_TOKEN", "token"), new NoServices(), new EagerPace()));
+                Backends.baseContext(Map.of("SKEP_HTTP_TOKEN", "token"), new NoServices(), new EagerPace(), _ -> {}));
     }
 
     @Test

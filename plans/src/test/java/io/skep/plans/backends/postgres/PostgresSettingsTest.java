@@ -36,7 +36,7 @@ class PostgresSettingsTest {
         String topology = workspace.equals("default") ? "shop" : "shop-" + workspace;
         return new PostgresBackendType()
                 .createBackend(new BackendType.BackendContext(
-                        attributes, topology, workspace, Map.of(), new NoServices(), new EagerPace()))
+                        attributes, topology, workspace, Map.of(), new NoServices(), new EagerPace(), _ -> {}))
                 .location();
     }
 

@@ -38,7 +38,7 @@ class S3WorkspacesTest {
                         StateSettings.Encryption.NONE),
                 directory,
                 new StateCodec(new ResourceTypes(List.of()), StateEncryption.NONE),
-                Backends.baseContext(StrictBucket.CREDENTIALS, new ClassPathServices(), new EagerPace()));
+                Backends.baseContext(StrictBucket.CREDENTIALS, new ClassPathServices(), new EagerPace(), _ -> {}));
     }
 
     private static final class ClassPathServices implements BackendServices {
