@@ -156,7 +156,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
 
     private void requireToken(Site site) throws DriverUnavailableException {
         if (client(site).token().isEmpty()) {
-            throw new DriverUnavailableException("DIGITALOCEAN_TOKEN is not set.");
+            throw new DriverUnavailableException("DIGITALOCEAN_TOKEN is not set. Run `export DIGITALOCEAN_TOKEN=...`.");
         }
     }
 

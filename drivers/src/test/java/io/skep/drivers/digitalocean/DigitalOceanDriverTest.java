@@ -369,7 +369,7 @@ class DigitalOceanDriverTest extends PoweredContract {
         assertThatThrownBy(() ->
                         ((ExternalHosts) driver()).withEnvironment(environment).checkAccount(sites().site(Map.of())))
                 .isInstanceOf(DriverUnavailableException.class)
-                .hasMessageContaining("DIGITALOCEAN_TOKEN");
+                .hasMessageContaining("Run `export DIGITALOCEAN_TOKEN=...`");
         assertThat(cloud.requestLines).isEmpty();
     }
 

@@ -70,6 +70,15 @@ public final class AwsCredentials {
                         .flatMap(found -> found.property("region")));
     }
 
+    /**
+     * Fails if a profile does not exist. Makes no request.
+     *
+     * @throws SdkClientException with a message for the user
+     */
+    public static void requireProfile(String name, Map<String, String> environment) {
+        new AwsCredentials(new AwsEnvironment(environment)).findProfile(name);
+    }
+
     /** Returns whether a provider failed because no source is configured, and not because a configured one is broken. */
     public static boolean isUnconfigured(SdkClientException failure) {
         return String.valueOf(failure.getMessage()).startsWith(NOT_FOUND);
@@ -119,13 +128,17 @@ public final class AwsCredentials {
                 NOT_FOUND + " The role of this machine cannot be used", "", InstanceProfileCredentialsProvider::create);
     }
 
-    private CredentialOrigin profile(String name) {
-        Profile profile = environment
+    private Profile findProfile(String name) {
+        return environment
                 .profiles()
                 .profile(name)
                 .orElseThrow(() -> SdkClientException.create("The AWS profile \"" + name + "\" is not in "
                         + environment.configFile() + " or " + environment.credentialsFile()
                         + ". Run `aws configure list-profiles` to see the profiles."));
+    }
+
+    private CredentialOrigin profile(String name) {
+        Profile profile = findProfile(name);
         if (!hasCredentials(profile)) {
             throw SdkClientException.create("The AWS profile \"" + name + "\" has no credentials. Run `aws configure"
                     + " --profile " + name + "`, or name no profile to use the role of this machine.");

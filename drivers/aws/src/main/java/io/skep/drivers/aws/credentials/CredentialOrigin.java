@@ -30,6 +30,11 @@ record CredentialOrigin(String failure, String advice, Supplier<AwsCredentialsPr
                 reason = cause instanceof IOException ? cause.getClass().getSimpleName() + ": " + message : message;
             }
         }
-        return reason.strip().replaceAll("\\s+", " ").replaceFirst("\\.$", "");
+        return reason.strip()
+                .replaceAll("\\s+", " ")
+                .replaceFirst(
+                        "^Command returned non-zero exit value \\((\\d+)\\)", "its credential_process exited with $1")
+                .replaceFirst(" with error message:$", "")
+                .replaceFirst("\\.$", "");
     }
 }

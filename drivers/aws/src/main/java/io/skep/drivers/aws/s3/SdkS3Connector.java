@@ -58,8 +58,12 @@ public final class SdkS3Connector implements S3Connector {
         try {
             name = settings.region()
                     .or(() -> AwsCredentials.defaultRegion(settings.profile(), environment))
-                    .orElseThrow(() -> new UserError("No region is set for the state bucket. Add one to the s3 block,"
-                            + " such as region = \"eu-west-1\", or set AWS_REGION."));
+                    .orElseThrow(() -> {
+                        // A misspelled profile has no region either.
+                        settings.profile().ifPresent(profile -> AwsCredentials.requireProfile(profile, environment));
+                        return new UserError("No region is set for the state bucket. Add one to the s3 block,"
+                                + " such as region = \"eu-west-1\", or set AWS_REGION.");
+                    });
         } catch (SdkClientException e) {
             throw new UserError(String.valueOf(e.getMessage()));
         }

@@ -103,7 +103,7 @@ class AwsCredentialsTest {
     @ParameterizedTest
     @CsvSource({
         "AWS_PROFILE, sso, aws sso login --profile sso",
-        "AWS_PROFILE, program, \"program\" cannot be used",
+        "AWS_PROFILE, program, \"program\" cannot be used: its credential_process exited with 1. Run",
         "AWS_PROFILE, empty, has no credentials",
         "AWS_PROFILE, absent, aws configure list-profiles",
         "AWS_ACCESS_KEY_ID, key, AWS_SECRET_ACCESS_KEY is not set",

@@ -102,6 +102,13 @@ class S3CredentialsTest {
     }
 
     @Test
+    void names_a_missing_profile_instead_of_its_missing_region() {
+        assertThatThrownBy(() -> clientWithoutRegion(Optional.of("misspelled")))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("The AWS profile \"misspelled\" is not in");
+    }
+
+    @Test
     void takes_the_region_from_the_environment_or_asks_for_one() throws IOException {
         environment.putAll(StrictBucket.CREDENTIALS);
         assertThatThrownBy(() -> clientWithoutRegion(Optional.empty()))
