@@ -19,6 +19,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +68,9 @@ abstract class CloudMachineContract<M extends MockCloud> {
 
     final FakeSshd sshd = new FakeSshd();
     final AtomicInteger reboots = new AtomicInteger();
+    /** The names of the hosts whose connections were told to wait for a boot. */
+    final List<String> awaitedBoots = new CopyOnWriteArrayList<>();
+
     private Path store;
     private SimulatedWorld simulation;
     private MockTlsEngine engine;
@@ -144,6 +149,8 @@ abstract class CloudMachineContract<M extends MockCloud> {
     void creates_powers_and_removes_a_machine() throws IOException {
         assertThat(createSuccessfully()).contains("(web) Using ", "Docker is up and running!");
         assertThat(guests).hasSize(1);
+        boolean replacesKey = Drivers.named(driverName().replace("amazonec2", "aws")).exposesHostKey();
+        assertThat(awaitedBoots).containsOnly("web").hasSize(replacesKey ? 2 : 1);
         assertThat(simulation.file("web", "/etc/docker/daemon.json"))
                 .get()
                 .asString()
@@ -165,6 +172,7 @@ abstract class CloudMachineContract<M extends MockCloud> {
         String config = Files.readString(machine.resolve("config.json"));
 
         cli.runSuccessfully("provision", "web");
+        assertThat(awaitedBoots).isEmpty();
         assertThat(machine.resolve("skep/topology.json"))
                 .content()
                 .contains(
@@ -256,6 +264,13 @@ abstract class CloudMachineContract<M extends MockCloud> {
 
     /** The replacement of the host key connects to the guest, and provisioning to the simulated host. */
     private final class GuestConnections implements HostConnections {
+        private volatile boolean booting;
+
+        @Override
+        public void expectBoot(Address host) {
+            booting = true;
+        }
+
         @Override
         public Connection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
             return connect(host, outputs);
@@ -263,6 +278,9 @@ abstract class CloudMachineContract<M extends MockCloud> {
 
         @Override
         public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
+            if (booting) {
+                awaitedBoots.add(Values.textOf(outputs, "name").orElse(host.name()));
+            }
             return Endpoint.fromOutputs(outputs)
                             .filter(ssh -> ssh.address().equals(ADDRESS))
                             .isPresent()

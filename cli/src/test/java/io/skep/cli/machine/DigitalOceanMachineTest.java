@@ -73,7 +73,9 @@ class DigitalOceanMachineTest extends CloudMachineContract<FakeDigitalOcean> {
     @Test
     void resumes_a_creation_that_the_cloud_refused() {
         cloud.limitDroplets(0);
-        assertThat(create().exitCode()).isOne();
+        var failed = create();
+        assertThat(failed.exitCode()).isOne();
+        assertThat(failed.err()).containsOnlyOnce("provision web").contains("may already be running", "rm web");
         assertThat(cli.run("status", "web").err()).contains("not fully created", "provision web");
 
         cloud.limitDroplets(1);

@@ -98,11 +98,30 @@ public final class MachineCreateCommand implements MachineCommand {
 
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
-        ParsedArguments arguments = invocation.arguments();
         String name = validateMachineName(invocation);
+        try {
+            create(invocation, name);
+        } catch (MachineError e) {
+            throw invocation.store().exists(name)
+                            && invocation.store().load(name).hasLineage()
+                    ? withNextSteps(e, invocation.program(), name)
+                    : e;
+        }
+    }
+
+    /** Says that a failed creation may have left a host, which a cloud bills. */
+    private static MachineError withNextSteps(MachineError failure, String program, String name) {
+        String resume = "To resume, run: " + program + " provision " + name;
+        return MachineError.failed(failure.getMessage()
+                + (failure.getMessage().contains(resume) ? "" : "\n" + resume)
+                + "\nThe host may already be running. To remove it, run: " + program + " rm " + name);
+    }
+
+    private static void create(MachineInvocation invocation, String name) throws InterruptedException {
         MachineConfig machine;
         boolean hasSsh;
-        try (DriverMapping mapping = invocation.drivers().mappingFor(arguments.text("driver"))) {
+        try (DriverMapping mapping =
+                invocation.drivers().mappingFor(invocation.arguments().text("driver"))) {
             machine = newConfig(invocation, name, mapping);
             hasSsh = mapping.hasSsh();
             createHost(invocation, mapping, machine);

@@ -9,6 +9,8 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,11 +79,13 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
                     .apply(
                             context.store().directory(machine.name()),
                             context.commandContext().clock())) {
-                HostKeyReplacement replacement = new HostKeyReplacement(
-                        machine.name(),
-                        connections.connect(
-                                Address.of("host", MachineTopology.HOST_NAME),
-                                ssh.with(new HostTrust.KnownHosts(file())).toOutputs()));
+                Address host = Address.of("host", MachineTopology.HOST_NAME);
+                Entries outputs = ssh.with(new HostTrust.KnownHosts(file()))
+                        .toOutputs()
+                        .overlaidWith(Values.textEntries(Map.of("name", machine.name())));
+                connections.expectBoot(host);
+                HostKeyReplacement replacement =
+                        new HostKeyReplacement(machine.name(), connections.connect(host, outputs));
                 String newKey = replacement.generate().next();
                 save(access, firstKey, newKey);
                 replacement.activate(newKey);

@@ -86,6 +86,9 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
                 .apply(
                         topologyDirectory().resolve(".skep"),
                         context.commandContext().clock())) {
+            if (machine.hasLineage() && readSetting("prepared").isEmpty()) {
+                connections.expectBoot(HOST);
+            }
             return operation.run(connections.connect(HOST, outputs));
         } catch (RemoteException | UserError e) {
             throw MachineError.failed(String.valueOf(e.getMessage()));
