@@ -149,7 +149,8 @@ abstract class CloudMachineContract<M extends MockCloud> {
     void creates_powers_and_removes_a_machine() throws IOException {
         assertThat(createSuccessfully()).contains("(web) Using ", "Docker is up and running!");
         assertThat(guests).hasSize(1);
-        boolean replacesKey = Drivers.named(driverName().replace("amazonec2", "aws")).exposesHostKey();
+        boolean replacesKey =
+                Drivers.named(driverName().replace("amazonec2", "aws")).exposesHostKey();
         assertThat(awaitedBoots).containsOnly("web").hasSize(replacesKey ? 2 : 1);
         assertThat(simulation.file("web", "/etc/docker/daemon.json"))
                 .get()
