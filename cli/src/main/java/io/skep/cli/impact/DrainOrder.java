@@ -37,7 +37,8 @@ final class DrainOrder {
                 if (begun == batches.size()) {
                     batches.add(new ArrayList<>());
                 }
-                batches.get(begun).add(new Drain(planned.step().address(), purpose.get()));
+                Address node = planned.step().address();
+                batches.get(begun).add(new Drain(node, purpose.get(), PlanIndex.isManager(index.before(node))));
                 begun++;
             }
             batchesBegun.put(planned.id(), begun);

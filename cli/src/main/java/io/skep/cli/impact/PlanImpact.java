@@ -24,7 +24,7 @@ public record PlanImpact(
         List<PermanentLoss> losses) {
 
     /** A node whose tasks are stopped. */
-    public record Drain(Address node, DrainPurpose purpose) {}
+    public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
 
     /** Why a node is drained. */
     public enum DrainPurpose {

@@ -42,8 +42,10 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         if (managers.isEmpty() || !coversAllManagers(index)) {
             return Optional.empty();
         }
-        Set<Address> down =
-                managers.stream().filter(node -> isDown(index, node)).collect(Collectors.toCollection(HashSet::new));
+        Set<Address> down = managers.stream()
+                .filter(node ->
+                        isDown(index, node) || isStopped(index, node.as("host")) || isStopped(index, node.as("engine")))
+                .collect(Collectors.toCollection(HashSet::new));
         ManagerCount before = count(managers, down);
         QuorumMargin result = new QuorumMargin(before, before, Optional.empty());
         for (PlannedStep planned : index.plan().steps()) {
@@ -69,7 +71,9 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                 result =
                         new QuorumMargin(before, now, Optional.of(planned.step().title()));
             }
-            if (planned.completesChange() && index.interruptsEngine(address) && !isDown(index, node)) {
+            if (planned.completesChange()
+                    && (index.interruptsEngine(address) || isStopped(index, address))
+                    && !isDown(index, node)) {
                 down.remove(node);
             }
         }
@@ -85,10 +89,20 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                         .allMatch(engine -> index.covers(engine.as("node")));
     }
 
+    /** Returns whether this is a stopped host or engine. Its change starts it again. */
+    private static boolean isStopped(PlanIndex index, Address address) {
+        return switch (address.kind()) {
+            case "host" -> !Values.boolOf(index.before(address), "ready").orElse(true);
+            case "engine" -> !Values.boolOf(index.before(address), "running").orElse(true);
+            default -> false;
+        };
+    }
+
     private static boolean isDown(PlanIndex index, Address node) {
         Entries before = index.before(node);
         return index.wasUnreachable(node)
                 || index.wasUnreachable(node.as("host"))
+                || (index.wasUnreachable(node.as("engine")) && !isStopped(index, node.as("host")))
                 || index.change(node.as("host")) instanceof Change.Create
                 || !Values.boolOf(before, NodeDocument.JOINED).orElse(true)
                 || Values.boolOf(before, NodeDocument.LOCKED).orElse(false);

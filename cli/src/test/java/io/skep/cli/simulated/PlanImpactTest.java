@@ -117,8 +117,8 @@ class PlanImpactTest {
                           #   engine.manager["alpha", "bravo", "charlie"], engine.worker[0..5]
                           ~ engine "*" {
                         """, "# 9 nodes will be updated in place:", "<its engine>, which changes version", "add -full")
-                .contains("1-9. worker-3, worker-0, worker-1, worker-2, worker-4, worker-5, 2 more, alpha"
-                        + "  (engine restart; 9 nodes, 1 at a time)");
+                .contains("1-6. worker-3, worker-0, worker-1, worker-2, worker-4, worker-5"
+                        + "  (engine restart; 6 nodes, 1 at a time)\n    7. bravo  (engine restart)\n");
         assertThat(plan(upgrade, "-full"))
                 .contains("# engine.worker[5] will be updated in place", "8. charlie  (engine restart)")
                 .doesNotContain("9 engines", "add -full");
@@ -130,6 +130,43 @@ class PlanImpactTest {
 
         assertThat(plan(TOPOLOGY.replace("{ role = \"worker\" }", labels)))
                 .contains("#   node.worker[0..1, 3..5]\n", "# node.worker[2] will be updated in place");
+    }
+
+    @Test
+    void a_long_run_of_drains_is_abbreviated() throws IOException {
+        String larger = TOPOLOGY.replace("count = 6", "count = 9").replace("batch  = 2", "batch  = 1");
+        Files.writeString(directory.resolve("main.hcl"), larger);
+        run("apply", "-auto-approve");
+
+        assertThat(plan(larger.replace("27.5", "28.5")))
+                .contains("worker-5, 2 more, worker-8  (engine restart; 9 nodes, 1 at a time)\n    10. bravo");
+    }
+
+    @Test
+    void a_stopped_manager_lowers_the_margin() throws IOException {
+        run("stop", "charlie", "-auto-approve");
+
+        assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5")))
+                .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
+        assertThat(plan(TOPOLOGY.replace("27.5", "28.5")))
+                .as("the plan starts the manager before it takes another out of service")
+                .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
+    }
+
+    @Test
+    void a_manager_with_a_stopped_engine_lowers_the_margin() throws IOException {
+        fleet.stopEngine("charlie");
+
+        assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5")))
+                .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
+    }
+
+    @Test
+    void a_missing_plan_file_is_reported_as_missing() {
+        assertThat(new SimulatedSkep(directory, fleet, clock)
+                        .type("show", "-html", "typo.plan")
+                        .err())
+                .contains("typo.plan: the file does not exist");
     }
 
     @Test

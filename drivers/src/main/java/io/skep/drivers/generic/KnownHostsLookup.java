@@ -5,6 +5,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.remote.KnownHostsFile.Line;
 import io.skep.plans.remote.KnownHostsFile.Marker;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ record KnownHostsLookup(SshHostConfig host) {
                 files.put(
                         file, Files.isReadable(file) ? KnownHostsFile.read(file).linesFor(name, port) : List.of());
             } catch (IOException e) {
-                throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
+                throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
             }
         }
         return files;

@@ -7,6 +7,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -50,7 +51,7 @@ public record MachineDirectory(Path path, Entries metadata) {
             // Another process may be removing the file, so checking for it first would not help.
             return new MachineDirectory(path, Entries.NONE);
         } catch (IOException e) {
-            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }
     }
 
@@ -66,7 +67,7 @@ public record MachineDirectory(Path path, Entries metadata) {
                     .filter(directory -> directory.tag().isPresent())
                     .toList();
         } catch (IOException e) {
-            throw new UserError("Cannot read " + parent + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + parent + ": " + UserFiles.reason(e), e);
         }
     }
 
@@ -78,7 +79,7 @@ public record MachineDirectory(Path path, Entries metadata) {
         try (Stream<Path> files = Files.list(path)) {
             return files.allMatch(file -> file.endsWith(TEMPORARY_FILE));
         } catch (IOException e) {
-            throw new UserError("Cannot read " + path + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + path + ": " + UserFiles.reason(e), e);
         }
     }
 

@@ -8,6 +8,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ public final class StatePushCommand implements Callable<Integer> {
                     ? skep.context().in().readAllBytes()
                     : Files.readAllBytes(skep.directory().resolve(file));
         } catch (IOException e) {
-            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }
     }
 }

@@ -196,7 +196,7 @@ public final class InitCommand implements Callable<Integer> {
                     ? UserFiles.readText(skep.context().in())
                     : UserFiles.readText(skep.directory().resolve(file));
         } catch (IOException e) {
-            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }
     }
 

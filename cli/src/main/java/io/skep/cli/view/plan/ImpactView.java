@@ -98,10 +98,7 @@ public final class ImpactView {
         while (start < batches.size()) {
             List<Drain> batch = batches.get(start);
             int end = start + 1;
-            while (!full
-                    && end < batches.size()
-                    && batches.get(end).size() == batch.size()
-                    && purposes(batches.get(end)).equals(purposes(batch))) {
+            while (!full && end < batches.size() && areAlike(batches.get(end), batch)) {
                 end++;
             }
             int length = end - start < SHORTEST_RUN ? 1 : end - start;
@@ -115,6 +112,13 @@ public final class ImpactView {
             start += length;
         }
         return items;
+    }
+
+    /** Managers are unlike workers, so that an abbreviated run of workers cannot hide them. */
+    private static boolean areAlike(List<Drain> first, List<Drain> second) {
+        return first.size() == second.size()
+                && purposes(first).equals(purposes(second))
+                && first.stream().anyMatch(Drain::manager) == second.stream().anyMatch(Drain::manager);
     }
 
     private static String abbreviate(List<String> names) {

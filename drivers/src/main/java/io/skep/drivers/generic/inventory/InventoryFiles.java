@@ -38,7 +38,7 @@ record InventoryFiles(Path directory) {
         } catch (CharacterCodingException e) {
             throw new UserError("Cannot read " + displayName(file) + ": it is not UTF-8 or UTF-16 text.", e);
         } catch (IOException e) {
-            throw new UserError("Cannot read " + displayName(file) + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + displayName(file) + ": " + UserFiles.reason(e), e);
         }
     }
 

@@ -203,7 +203,7 @@ final class SshConfigReader {
         } catch (CharacterCodingException e) {
             throw new UserError(file + " is not UTF-8 or UTF-16 text", e);
         } catch (IOException e) {
-            throw new UserError("Cannot read " + file + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public final class PlanFile {
             byte[] document = encryption.decrypt(DOCUMENT.contentKey(), Files.readAllBytes(file), name);
             return DOCUMENT.read(document, name, Plan.class, new StoredJson(new SecretDigest(""), types));
         } catch (IOException e) {
-            throw new UserError("Cannot read plan file " + file + ": " + e.getMessage(), e);
+            throw new UserError("Cannot read plan file " + file + ": " + UserFiles.reason(e), e);
         }
     }
 }
