@@ -46,7 +46,9 @@ class UiBrowserTest {
             awaitText("Everything is healthy");
             browser.executeScript("window.sameDocument = true");
 
-            press("/", "onerror w-1", Keys.ENTER, Keys.ENTER);
+            press("/", "onerror w-1");
+            awaitText("Matching hosts");
+            press(Keys.ENTER, Keys.ENTER);
             awaitText("host.w[1]");
             awaitText("note=" + MARKUP);
             assertNoMarkup();

@@ -25,7 +25,7 @@ export async function query(kind, subject) {
     headers: last ? { "If-None-Match": last.tag } : {},
     signal: AbortSignal.timeout(TIMEOUT_MS),
   }).catch((/** @type {unknown} */ cause) => {
-    throw new Error("skep ui does not respond. If it was stopped, run it again and open its new URL.", { cause });
+    throw new Error("The server does not respond. If it was stopped, run skep ui again and open its new URL.", { cause });
   });
   const time = response.headers.get("Skep-Time");
   if (time) clockOffset = Date.parse(time) - Date.now();

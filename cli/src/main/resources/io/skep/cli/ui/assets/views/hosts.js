@@ -59,7 +59,7 @@ export function hostTable(page) {
     { title: "Memory reserved", wide: true, value: (host) => host.node?.reserved.memoryBytes ?? 0, cell: (host) => reservation(host, "memoryBytes") },
     { title: "Labels", wide: true, value: (host) => host.node?.labels.join() ?? "", cell: labels },
   ]);
-  return card(page, { title: "All hosts", source: hostSource(page), note: tally(findHosts(page)) }, list || empty(page, "state", "No hosts."));
+  return card(page, { title: page.query ? "Matching hosts" : "All hosts", source: hostSource(page), note: tally(findHosts(page)) }, list || empty(page, "state", "No hosts."));
 }
 
 /** @param {Page} page */

@@ -35,7 +35,11 @@ export function overview(page) {
   const { fleet } = page;
   if (page.query) return searchResults(page);
   const { tone, text } = verdict(page);
-  const summary = [count(fleet.hosts.length, "host"), count(fleet.services.length, "service"), count(fleet.networks.length, "subnet")];
+  // What has not been read yet is not zero.
+  const summary = [
+    ...(fleet.sources.state.at ? [count(fleet.hosts.length, "host")] : []),
+    ...(fleet.quorum ? [count(fleet.services.length, "service"), count(fleet.networks.length, "subnet")] : []),
+  ];
   const hasHosts = fleet.hosts.length > 0;
   return [
     element(`.verdict.${tone}`, { "data-key": "verdict" }, toneIcon(tone), heading(text, summary.join(" · "))),
@@ -56,7 +60,8 @@ function searchResults(page) {
     findServices(page).length > 0 && serviceTable(page, "Services"),
     findNetworks(page).length > 0 && networkTable(page),
   ].filter(Boolean);
-  return [heading("Search", `${results.length > 0 ? "Results for" : "Nothing matches"} “${page.query}”.`), ...results];
+  const none = page.fleet.loading ? "Still checking the cluster. So far, nothing matches" : "Nothing matches";
+  return [heading("Search", `${results.length > 0 ? "Results for" : none} “${page.query}”.`), ...results];
 }
 
 /** @param {Page} page */
@@ -68,6 +73,7 @@ function figures(page) {
   const nodes = hosts.flatMap((host) => (host.node && host.tone === "ok" ? [host.node] : []));
   const total = (/** @type {"capacity" | "reserved"} */ kind, /** @type {"nanoCpus" | "memoryBytes"} */ resource) => sum(nodes, (node) => node[kind][resource]);
   const [expiring] = certificates;
+  const unchecked = hosts.every((host) => host.status === "unknown");
 
   /**
    * @param {SourceName} source
@@ -88,7 +94,8 @@ function figures(page) {
     );
 
   return [
-    figure(quorum ? "swarm" : "hosts", "hosts", "Hosts", failed > 0 ? "error" : "ok", working, `/ ${hosts.length}`, failed > 0 ? `${failed} failed` : "in service"),
+    figure(quorum ? "swarm" : "hosts", "hosts", "Hosts", failed > 0 ? "error" : "ok", unchecked ? "–" : working, `/ ${hosts.length}`,
+      unchecked ? "not checked yet" : failed > 0 ? `${failed} out of service` : "in service"),
     quorum &&
       figure("swarm", "hosts", "Quorum margin", quorum.margin > 0 ? "ok" : quorum.margin < 0 ? "error" : "warning", quorum.margin, "",
         `${quorum.reachable} of ${count(quorum.managers, "manager")} up`),
