@@ -46,6 +46,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - { series: 'skep_engine_up{host="solo"}', values: 1x9 0x120 }
+      - { series: 'skep_engine_up{host="alpha"}', values: 0x130 }
+      - { series: 'skep_node_ready{node="alpha"}', values: 0x130 }
+    alert_rule_test:
+      - { alertname: SkepEngineDown, eval_time: 11m, exp_alerts: [] }
+      - alertname: SkepEngineDown
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { severity: warning, host: solo }
+            exp_annotations:
+              summary: The engine of solo does not respond.
+              description: Run skep doctor.
+
+  - interval: 1m
+    input_series:
       - { series: 'skep_service_tasks_running{service="web",mode="replicated"}', values: 3x9 2x120 }
       - { series: 'skep_service_tasks_desired{service="web",mode="replicated"}', values: 3x130 }
       - { series: 'skep_service_tasks_running{service="import",mode="replicated-job"}', values: 0x130 }

@@ -29,6 +29,18 @@ groups:
           summary: "The {{ $labels.role }} {{ $labels.node }} is down."
           description: "Run skep doctor."
 
+      # SkepNodeDown covers the hosts that the swarm reports as nodes.
+      - alert: SkepEngineDown
+        expr: >-
+          skep_engine_up == 0
+          unless on (topology, workspace, host) label_replace(skep_node_ready, "host", "$1", "node", "(.*)")
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The engine of {{ $labels.host }} does not respond."
+          description: "Run skep doctor."
+
       - alert: SkepReplicasMissing
         expr: skep_service_tasks_running{mode!~".*-job"} < skep_service_tasks_desired
         for: 10m

@@ -1,6 +1,7 @@
 package io.skep.cli.simulation;
 
 import io.skep.plans.hook.RunHook;
+import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -47,17 +48,27 @@ final class SimulatedConnection implements Connection {
         return result;
     }
 
+    /** Executes a command, and logs it as a real connection does. */
+    private CommandResult execute(String description, Command command, HostOperation<CommandResult> operation)
+            throws RemoteException, InterruptedException {
+        try (DebugLog.Call call = DebugLog.start("ssh", hostName, command.toString())) {
+            CommandResult result = execute(description, operation);
+            call.ended("exit " + result.exitCode());
+            return result;
+        }
+    }
+
     @Override
     public CommandResult query(Command command) throws RemoteException, InterruptedException {
         if (command.mutates()) {
             throw new IllegalArgumentException("not a read-only command: " + command);
         }
-        return execute("look", host -> respond(host, command));
+        return execute("look", command, host -> respond(host, command));
     }
 
     @Override
     public CommandResult run(Command command) throws RemoteException, InterruptedException {
-        return execute("run " + command, host -> runAndPersist(host, command));
+        return execute("run " + command, command, host -> runAndPersist(host, command));
     }
 
     /** Runs a command entered by the user. Like a minimal system, a simulated host supports only a few commands. */
@@ -66,6 +77,7 @@ final class SimulatedConnection implements Connection {
             throws RemoteException, InterruptedException {
         CommandResult commandResult = execute(
                 "run " + command,
+                command,
                 host -> runBuiltin(command)
                         .or(() -> host.computer().respond(command))
                         .orElseGet(() -> new CommandResult(
@@ -99,6 +111,7 @@ final class SimulatedConnection implements Connection {
             throws RemoteException, InterruptedException {
         CommandResult commandResult = execute(
                 "detached " + command,
+                command,
                 host -> host.computer().detachedResult(id).orElseGet(() -> {
                     CommandResult result = host.isDiskFull() ? DISK_FULL_RESULT : respond(host, command);
                     host.computer().storeDetachedResult(id, result);

@@ -76,6 +76,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         this.swarms = new FakeSwarms(storedEntries, store);
         this.machines =
                 new SimulatedMachines(storedEntries, store, clock::now, faultInjector, this::onMachineDestroyed);
+        machines.onPowerChange(this::onPowerChange);
         for (SimulatedMachine machine : machines.all()) {
             Optional.ofNullable(storedEntries.get(COMPUTER_KEY_PREFIX + machine.number()))
                     .ifPresent(text -> {
@@ -300,6 +301,13 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                     new SimulatedComputer(machine.image(), () -> engine.member().state());
             return new SimulatedHost(machine, computer, engine);
         });
+    }
+
+    private synchronized void onPowerChange(SimulatedMachine machine) {
+        SimulatedHost host = hosts.get(machine.number());
+        if (host != null) {
+            host.setPoweredOff(machine.isOff());
+        }
     }
 
     private synchronized void onMachineDestroyed(SimulatedMachine machine) {

@@ -14,6 +14,7 @@ final class SimulatedHost {
     private final SimulatedComputer computer;
     private final FakeEngine engine;
     private @Nullable Instant unreachableUntil;
+    private boolean poweredOff;
     private boolean rebootPending;
     private boolean firewallFlushed;
 
@@ -21,6 +22,7 @@ final class SimulatedHost {
         this.machine = machine;
         this.computer = computer;
         this.engine = engine;
+        this.poweredOff = machine.isOff();
         updateHeartbeat();
     }
 
@@ -62,6 +64,13 @@ final class SimulatedHost {
         firewallFlushed = false;
     }
 
+    void setPoweredOff(boolean off) {
+        if (off != poweredOff) {
+            poweredOff = off;
+            updateHeartbeat();
+        }
+    }
+
     /** Makes the host unreachable until the given time. Its engine sends no heartbeats meanwhile. */
     void makeUnreachable(Instant until, boolean rebooting) {
         unreachableUntil = until;
@@ -98,7 +107,7 @@ final class SimulatedHost {
      * reachable.
      */
     void updateHeartbeat() {
-        if (unreachableUntil == null && computer.isEngineRunning()) {
+        if (!poweredOff && unreachableUntil == null && computer.isEngineRunning()) {
             if (engine.silenced()) {
                 engine.wake();
             }

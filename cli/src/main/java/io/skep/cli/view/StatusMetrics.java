@@ -80,7 +80,9 @@ public final class StatusMetrics {
     }
 
     private void addResource(Address address, Observed observed, RefreshResult refresh) {
-        String[] labels = {"host", address.as("host").toString()};
+        String[] labels = {
+            "host", address.label(), "address", address.as("host").toString()
+        };
         if (address.kind().equals("host")) {
             text.flag(
                     "skep_host_up",

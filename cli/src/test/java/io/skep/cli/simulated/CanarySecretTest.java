@@ -98,7 +98,7 @@ class CanarySecretTest {
         assertThat(outputs).doesNotContain("canary", base64, "SWMTKN");
         assertThat(log)
                 .content()
-                .contains("/secrets/create", "/services/create")
+                .contains("[DEBUG] ssh ", "/secrets/create", "/services/create")
                 .doesNotContain("canary", base64, "SWMTKN");
     }
 

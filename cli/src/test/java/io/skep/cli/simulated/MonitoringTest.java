@@ -99,7 +99,7 @@ class MonitoringTest {
                         "skep_swarm_up 1\n",
                         "skep_swarm_quorum_margin 1\n",
                         "skep_resources_drifted 0\n",
-                        "skep_engine_up{host=\"host.m[\\\"a\\\"]\"} 1\n",
+                        "skep_engine_up{host=\"a\",address=\"host.m[\\\"a\\\"]\"} 1\n",
                         "skep_service_tasks_running{service=\"web\",mode=\"replicated\",managed=\"true\"} 2\n",
                         "kind=\"tls_ca\"",
                         "kind=\"client\"",
@@ -111,13 +111,27 @@ class MonitoringTest {
                 .contains(
                         "skep_swarm_quorum_margin 0\n",
                         "skep_resource_drifted{address=\"service.web\"} 1\n",
-                        "skep_engine_up{host=\"host.m[\\\"c\\\"]\"} 0\n");
+                        "skep_engine_up{host=\"c\",address=\"host.m[\\\"c\\\"]\"} 0\n");
 
         cutManager("b");
         cutManager("a");
         assertThat(shortMetrics())
                 .contains("skep_swarm_up 0\n", "skep_status_timestamp_seconds ")
                 .doesNotContain("skep_swarm_quorum_margin", "skep_service_");
+    }
+
+    @Test
+    void a_stopped_manager_is_down_until_it_is_started() {
+        apply();
+
+        assertThat(skep.type("stop", "c", "-auto-approve").exit()).isZero();
+        assertThat(shortMetrics())
+                .contains("skep_swarm_quorum_margin 0\n", "skep_host_up{host=\"c\",address=\"host.m[\\\"c\\\"]\"} 0\n");
+        assertThat(skep.type("doctor", "-no-ports").out()).contains("run `skep start c`");
+
+        Left started = skep.type("start", "c", "-auto-approve");
+        assertThat(started.exit()).as(started.out() + started.err()).isZero();
+        assertThat(shortMetrics()).contains("skep_swarm_quorum_margin 1\n");
     }
 
     @Test

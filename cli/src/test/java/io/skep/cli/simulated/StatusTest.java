@@ -111,7 +111,11 @@ class StatusTest {
         skep.type("apply", "-auto-approve");
         skep.type("stop", "m-2", "-auto-approve");
 
-        assertThat(skep.type("status").out())
+        String status = skep.type("status").out();
+        String raftView = "m-2   manager (unreachable)  down";
+
+        assertThat(status).contains("Managers: 2 of 3 reachable", raftView);
+        assertThat(status.replace(raftView, ""))
                 .contains("host.m[2] is stopped. Run `skep start")
                 .doesNotContain("outside of skep", "unreachable", "skep activate");
         assertThat(skep.type("status", "-json").out()).contains("\"state\":\"stopped\"", "m-2 is stopped");

@@ -21,7 +21,8 @@ public record SimulatedMachine(
     /** A time after the end of any simulation. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
-    boolean isOff() {
+    /** Returns whether the machine is powered off. */
+    public boolean isOff() {
         return bootedAt.equals(NEVER);
     }
 

@@ -36,6 +36,7 @@ public final class SimulatedMachines {
     private final Supplier<Instant> clock;
     private final Fate faultInjector;
     private final Consumer<SimulatedMachine> onDestroyed;
+    private volatile Consumer<SimulatedMachine> powerListener = _ -> {};
     private int lastNumber;
 
     /**
@@ -102,6 +103,11 @@ public final class SimulatedMachines {
                 .orElseThrow(() -> new RemoteException("no simulation is open for " + dataDirectory, false));
     }
 
+    /** Sets what is called after a machine may have been powered off or on. It is called without this object's lock. */
+    public void onPowerChange(Consumer<SimulatedMachine> listener) {
+        powerListener = listener;
+    }
+
     /** Returns all machines, sorted by name. */
     public synchronized Collection<SimulatedMachine> all() {
         return List.copyOf(byName.values());
@@ -133,6 +139,7 @@ public final class SimulatedMachines {
             throws RemoteException, InterruptedException {
         faultInjector.before(tag.name(), "create");
         SimulatedMachine machine = createOrUpdate(tag, image, faults, bootTime, authorizedKey);
+        powerListener.accept(machine);
         faultInjector.after(tag.name(), "create");
         return machine;
     }
@@ -160,11 +167,11 @@ public final class SimulatedMachines {
     public void setPower(HostTag tag, Power desired) throws RemoteException, InterruptedException {
         String operation = desired == Power.ON ? "start" : "stop";
         faultInjector.before(tag.name(), operation);
-        applyPower(tag, desired);
+        applyPower(tag, desired).ifPresent(powerListener);
         faultInjector.after(tag.name(), operation);
     }
 
-    private synchronized void applyPower(HostTag tag, Power desired) {
+    private synchronized Optional<SimulatedMachine> applyPower(HostTag tag, Power desired) {
         SimulatedMachine existing = byName.get(nameFor(tag));
         if (existing != null && existing.isOff() == (desired == Power.ON)) {
             Instant bootedAt = desired == Power.ON ? clock.get() : SimulatedMachine.NEVER;
@@ -176,6 +183,7 @@ public final class SimulatedMachines {
                     bootedAt,
                     existing.authorizedKey()));
         }
+        return Optional.ofNullable(byName.get(nameFor(tag)));
     }
 
     /** Destroys the named machine through the simulated API, where faults can be injected. */

@@ -91,12 +91,15 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
                 endpoints.add(ProbeEndpoint.of(
                         name, connection, inspection, context.outputs(host), requirements.isManager(host)));
             } catch (RemoteException e) {
+                String remedy = context.observed(host).isStopped()
+                        ? "If it is stopped, run `skep start " + name + "`, and otherwise `skep apply`"
+                        : "Fix the connection";
                 findings.add(new Finding(
                         true,
                         "reach",
                         name,
                         "the host is unreachable: " + e.getMessage(),
-                        "Fix the connection. All other checks of this host were skipped"));
+                        remedy + ". All other checks of this host were skipped"));
             }
         }
         Set<String> unreachable = findings.stream()
