@@ -123,6 +123,11 @@
         <includes>
           <include>*/README.md</include>
           <include>**/*.hcl</include>
+          <include>*/modules/*/*.tftpl</include>
+          <include>blue-green/modules/haproxy/switch.sh</include>
+          <include>https/app/Dockerfile</include>
+          <include>https/app/serve.sh</include>
+          <include>https/app/www/index.html</include>
           <include>stack/*.compose.yaml</include>
           <include>stack/password.txt</include>
           <include>shop/production.skepvars</include>

@@ -50,7 +50,7 @@ download || { [ "$(id -u)" -eq 0 ] && apt-get update -q >/dev/null && download; 
 # Since Debian 13 packages have nothing in /bin, /sbin and /lib: these are links into /usr.
 merged=yes
 for package in "$work"/packages/*.deb; do
-    if dpkg-deb --fsys-tarfile "$package" | tar -t | grep -qE '^\./(bin|sbin|lib|lib64)/.'; then merged=no; fi
+    if dpkg-deb --fsys-tarfile "$package" | tar -t | grep -E '^\./(bin|sbin|lib|lib64)/.' >/dev/null; then merged=no; fi
 done
 if [ "$merged" = yes ]; then
     for folder in bin sbin lib lib64; do

@@ -32,6 +32,8 @@ public record Example(String name, String summary, String firstCommand) {
             new Example("shop", "modules, variables, checks and tests, in memory", "apply"),
             new Example("classroom", "a cluster for each student that expires, in memory", "apply"),
             new Example("docker-full-stack", "four hosts and six services, in containers or on your hosts", "apply"),
+            new Example("https", "an application built from source behind Caddy, in containers", "apply"),
+            new Example("blue-green", "two releases behind HAProxy and a switch, in containers", "apply"),
             new Example("generic", "existing machines, reached over SSH", "validate"),
             new Example("aws", "a swarm in three zones of Amazon EC2", "validate"),
             new Example("google", "a swarm in three zones of Google Compute Engine", "validate"),

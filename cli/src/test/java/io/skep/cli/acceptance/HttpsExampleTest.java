@@ -1,0 +1,109 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the example {@code https} on three bare hosts. It runs alone, because a CPU-starved node drops requests. */
+@Tag("slow")
+@Tag("services")
+@Tag("alone")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HttpsExampleTest {
+
+    private static final String DOMAIN = "app.example.test";
+    private static final String URL = "https://" + DOMAIN + "/";
+
+    @TempDir
+    private static Path root;
+
+    private Example example;
+
+    @BeforeAll
+    void copyExample() throws IOException, InterruptedException {
+        example = Example.copyOf("https", "https-test", root);
+    }
+
+    @AfterAll
+    void removeHosts() throws InterruptedException {
+        example.lab().removeAll();
+    }
+
+    @Test
+    @Order(1)
+    void one_apply_goes_from_a_dockerfile_to_a_verified_https_reply() throws Exception {
+        example.skep().succeed("apply", "-auto-approve");
+
+        String tryIt = example.skep().succeed("output", "-raw", "try_it");
+        Shell shell = new Shell(example.directory(), Map.of("no_proxy", "*"));
+        Lab.await("Caddy has its certificate", () -> shell.succeed(tryIt).equals("Hello over HTTPS\n"));
+        assertThat(HttpTraffic.get("http://" + DOMAIN + "/", curlOptions("--location")))
+                .containsExactly("Hello over HTTPS");
+        example.skep().succeed("plan", "-detailed-exitcode");
+    }
+
+    @Test
+    @Order(2)
+    void the_firewall_opens_the_swarm_port_only_to_members() throws Exception {
+        String edge = example.lab().address("edge");
+
+        example.lab().exec("worker-1", "timeout", "30", "bash", "-c", ": </dev/tcp/" + edge + "/2377");
+        try (Socket outsider = new Socket()) {
+            assertThatIOException().isThrownBy(() -> outsider.connect(new InetSocketAddress(edge, 2377), 3000));
+        }
+    }
+
+    @Test
+    @Order(3)
+    void an_edit_to_the_source_rolls_out_with_no_failed_request() throws Exception {
+        Files.writeString(example.directory().resolve("app/www/index.html"), "Edited\n");
+
+        try (HttpTraffic traffic = new HttpTraffic(URL, curlOptions())) {
+            traffic.awaitReplies();
+            example.skep().succeed("apply", "-auto-approve");
+            traffic.awaitReplies();
+
+            assertThat(traffic.changes())
+                    .startsWith("Hello over HTTPS")
+                    .endsWith("Edited")
+                    .containsOnly("Hello over HTTPS", "Edited");
+        }
+        example.skep().succeed("plan", "-detailed-exitcode");
+    }
+
+    @Test
+    @Order(4)
+    void destroy_removes_the_hosts_and_the_built_image() throws Exception {
+        example.skep().succeed("destroy", "-auto-approve");
+
+        assertThat(example.lab().hosts()).isEmpty();
+        assertThat(example.lab().docker("image", "ls")).noneMatch(line -> line.contains("/https-test/"));
+    }
+
+    private String[] curlOptions(String... more) throws InterruptedException {
+        String edge = example.lab().address("edge");
+        List<String> options = new ArrayList<>(List.of(more));
+        options.addAll(List.of(
+                "--cacert", example.directory().resolve("pebble-root.pem").toString()));
+        options.addAll(List.of("--resolve", DOMAIN + ":80:" + edge, "--resolve", DOMAIN + ":443:" + edge));
+        return options.toArray(String[]::new);
+    }
+}

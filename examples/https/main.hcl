@@ -1,0 +1,124 @@
+# An application built from source, behind Caddy with automatic HTTPS, on three firewalled lab hosts.
+#
+#   ./skep -chdir=examples/https apply
+
+skep {
+  name = "https"
+}
+
+variable "domain" {
+  type        = string
+  default     = "app.example.test"
+  description = "The name that the application is served under."
+}
+
+variable "ssh_from" {
+  type        = list(string)
+  default     = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"]
+  description = "The networks that may connect over SSH. The default covers the lab."
+}
+
+# Images from Debian packages, so that no registry is needed.
+archive "base" {
+  file  = "images/base.tar"
+  build = ["sh", "../images/make-image.sh", "images/base.tar", "skep-https-base:1", "busybox-static"]
+}
+
+archive "edge" {
+  file  = "images/edge.tar"
+  build = ["sh", "../images/make-image.sh", "images/edge.tar", "caddy:debian,pebble:debian", "caddy,pebble,openssl,busybox-static"]
+}
+
+host "edge" {
+  driver "lab" {}
+  engine { preload = [archive.edge.file] }
+
+  swarm {
+    role   = "manager"
+    labels = { edge = "true" }
+  }
+
+  firewall {
+    ssh_from = var.ssh_from
+    allow { ports = ["80", "443"] }
+
+    # Pebble's root certificate.
+    allow {
+      ports = ["15000"]
+      from  = var.ssh_from
+    }
+  }
+}
+
+host "worker" {
+  for_each = toset(["worker-1", "worker-2"])
+  name     = each.key
+
+  driver "lab" {}
+  engine {}
+  swarm { role = "worker" }
+  firewall { ssh_from = var.ssh_from }
+}
+
+network "web" {}
+
+image "app" {
+  context = "./app"
+  preload = [archive.base.file]
+}
+
+service "app" {
+  image             = image.app.name
+  replicas          = 3
+  networks          = [network.web]
+  endpoint_mode     = "dnsrr"
+  stop_grace_period = "30s"
+
+  health {
+    command      = ["wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/"]
+    interval     = "2s"
+    start_period = "10s"
+  }
+
+  update {
+    order          = "start-first"
+    failure_action = "rollback"
+  }
+
+  rollback { order = "start-first" }
+}
+
+module "pebble" {
+  source = "./modules/pebble"
+
+  image       = "pebble:debian"
+  network     = network.web
+  constraints = ["node.labels.edge==true"]
+  dns_records = { (var.domain) = host.edge.address }
+}
+
+module "caddy" {
+  source = "./modules/caddy"
+
+  image         = "caddy:debian"
+  resolve_image = "never"
+  network       = network.web
+  constraints   = ["node.labels.edge==true"]
+  sites         = { (var.domain) = { service = "app", port = 8080 } }
+  acme          = module.pebble.acme
+
+  depends_on = [module.pebble]
+}
+
+output "edge" {
+  description = "The address that the domain must resolve to"
+  value       = host.edge.address
+}
+
+output "try_it" {
+  description = "Commands that fetch Pebble's root certificate, and then the page"
+  value = join(" && ", [
+    "curl -fsSk -o pebble-root.pem https://${host.edge.address}:15000/roots/0",
+    "curl -fsS --cacert pebble-root.pem --resolve ${var.domain}:443:${host.edge.address} https://${var.domain}/",
+  ])
+}
