@@ -48,7 +48,7 @@ final class RolloutFailure {
                         .withFilters(Map.of(
                                 "service", List.of(service.get().path("ID").asString("")))))
                 .stream()
-                .filter(task -> TaskSnapshot.of(task).state().equals("failed"))
+                .filter(RolloutFailure::endedUnexpectedly)
                 .max(Comparator.comparingLong(
                         task -> task.path("Version").path("Index").asLong(0)));
         if (failed.isEmpty()) {
@@ -57,8 +57,21 @@ final class RolloutFailure {
         List<String> lines = TaskOutput.tail(
                 manager, service.get(), TaskSnapshot.of(failed.get()).id());
         List<String> output = new ArrayList<>();
+        if (TaskSnapshot.of(failed.get()).state().equals("complete")) {
+            output.add("note: a task of " + name
+                    + " exited with status 0, by itself or because it failed its health check");
+        }
         output.add("note: the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
         lines.forEach(line -> output.add("note: | " + line));
         return output;
+    }
+
+    /** Swarm reports an unhealthy task as complete, with no error, if its program exits cleanly on SIGTERM. */
+    private static boolean endedUnexpectedly(ObjectNode task) {
+        TaskSnapshot snapshot = TaskSnapshot.of(task);
+        boolean mustKeepRunning = !snapshot.desiredState().equals("complete")
+                && task.at("/Spec/RestartPolicy/Condition").asString("any").equals("any");
+        return snapshot.state().equals("failed")
+                || (mustKeepRunning && snapshot.state().equals("complete"));
     }
 }
