@@ -43,8 +43,9 @@ class HttpsExampleTest {
     }
 
     @AfterAll
-    void removeHosts() throws InterruptedException {
+    void removeHostsAndBase() throws InterruptedException {
         example.lab().removeAll();
+        example.lab().docker("image", "rm", "--force", "skep-https-base:1");
     }
 
     @Test
