@@ -26,6 +26,7 @@ import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SwarmStatus;
 import io.skep.swarm.status.SwarmStatusReader;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class AvailabilityMonitor implements EventListener, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(30);
 
     private final OperationContext copy;
     private final Ownership ownership;
@@ -64,6 +67,7 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
     private volatile List<NodeStatus> managers = List.of();
     private final AtomicReference<Optional<RehearsalReport.QuorumMargin>> quorum =
             new AtomicReference<>(Optional.empty());
+    private volatile boolean tasksMissing;
     private volatile boolean stopping;
     private volatile Optional<RuntimeException> failure = Optional.empty();
 
@@ -102,6 +106,18 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         }
         if (ownConnections.isPresent()) {
             poller.start();
+        }
+    }
+
+    /** Gives missing tasks on lab hosts time to start. Swarm can report a rollback as complete before they run. */
+    void awaitMissingTasks(BooleanSupplier interrupted) throws InterruptedException {
+        if (ownConnections.isEmpty()) {
+            return;
+        }
+        Instant deadline = copy.clock().now().plus(SETTLING_TIME);
+        sample();
+        while (tasksMissing && !interrupted.getAsBoolean() && copy.clock().now().isBefore(deadline)) {
+            copy.clock().pause(INTERVAL);
         }
     }
 
@@ -208,6 +224,8 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         status.get().services().stream()
                 .filter(service -> !service.mode().endsWith("job"))
                 .forEach(service -> latest.put(service.name(), service.running()));
+        tasksMissing = status.get().services().stream()
+                .anyMatch(service -> latest.containsKey(service.name()) && !service.hasAllTasks());
         lowest.replaceAll((name, count) -> Math.min(count, latest.getOrDefault(name, 0L)));
         return true;
     }

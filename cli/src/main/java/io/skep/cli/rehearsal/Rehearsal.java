@@ -230,6 +230,7 @@ public final class Rehearsal {
             };
             monitor.start();
             ApplyResult result = new ApplyOperation(context, stop, this::preflight).run(plan);
+            monitor.awaitMissingTasks(() -> stop.requestCount() > 0);
             monitor.finish();
             return new RehearsalReport(
                     simulated,
