@@ -134,7 +134,12 @@ class FirewallPacketsTest {
                 "beta",
                 "sed 's/dport 22 accept/dport 22 drop/' /etc/skep/firewall/rules.nft | sh /etc/skep/firewall/control try");
         assertThat(probe("outside", "10.229.77.20", 22)).containsExactly("22 dropped");
-        sh("alpha", "systemctl restart nftables && systemctl reload nftables && systemctl restart docker");
+        for (String verb : List.of("start", "reload", "stop", "start", "restart")) {
+            assertThat(sh("alpha", "systemctl " + verb + " nftables && nft list tables"))
+                    .as("after a %s of nftables", verb)
+                    .contains("table inet skep");
+        }
+        sh("alpha", "systemctl restart docker");
         awaitService();
         assertClosedToOutside();
         lab.docker("restart", "packets-alpha");
@@ -152,7 +157,7 @@ class FirewallPacketsTest {
         example.edit(FIREWALL, "");
         skep.succeed("apply", "-auto-approve");
         assertThat(probe("outside", ALPHA, 22, 2377, 8082, 8111)).noneMatch(line -> line.endsWith("dropped"));
-        assertThat(sh("alpha", "nft list tables; ls /etc/skep /etc/systemd/system/ /etc/systemd/system/*.wants"))
+        assertThat(sh("alpha", "nft list tables; ls -R /etc/skep /etc/systemd/system"))
                 .noneMatch(line -> line.contains("firewall") || line.contains("inet skep"));
     }
 
@@ -172,14 +177,18 @@ class FirewallPacketsTest {
         assertThat(probe("outside", container, 82)).containsExactly("82 dropped");
     }
 
-    private void assertContainersReachTheOverlayAndTheOutside() throws InterruptedException {
+    private void assertContainersReachTheOverlayAndTheOutside() throws Exception {
         assertThat(lab.awaitReplicas("alpha", "web", "2/2")).isEqualTo("2/2");
         String remote = sh(
                         "beta",
                         "docker inspect -f '{{.NetworkSettings.Networks.inside.IPAddress}}' $(docker ps -qf name=web)")
                 .getFirst();
         String inTask = "docker exec $(docker ps -qf name=web) busybox ";
-        assertThat(sh("alpha", inTask + "ping -c 1 -w 20 " + remote)).anyMatch(line -> line.contains("bytes from"));
+        // A node learns a remote task's address by gossip, some time after the task runs.
+        Lab.await(
+                "a task answers across the overlay",
+                () -> sh("alpha", inTask + "ping -c 1 -w 2 " + remote + " || true").stream()
+                        .anyMatch(line -> line.contains("bytes from")));
         assertThat(sh("alpha", inTask + "sh -c 'sleep 2 | timeout 5 nc 10.229.77.30 22 || true'"))
                 .anyMatch(line -> line.startsWith("SSH-2.0"));
     }

@@ -53,7 +53,6 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
                 target(),
                 "cannot load the firewall rules, which need a kernel with nf_tables and connection tracking");
         confirm(host, trial.stdout().strip());
-        FirewallScripts.requireSuccess(host.run(FirewallScripts.START), target(), "cannot start skep-firewall.service");
         return FirewallType.outputs(FirewallType.isMember(resolved));
     }
 

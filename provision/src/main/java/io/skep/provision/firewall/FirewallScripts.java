@@ -79,7 +79,8 @@ final class FirewallScripts {
 
     /**
      * Installs the control script and the service that runs it at boot. The distribution's nftables service flushes
-     * every table, so this service follows its restarts and reloads.
+     * every table when it starts, reloads or stops, so a drop-in makes it load the rules again. A dependency between the
+     * units would miss a reload that arrives while this service is starting.
      */
     static final Command INSTALL = Command.mutating("sh", "-c", """
         set -eu
@@ -94,17 +95,21 @@ final class FirewallScripts {
         Wants=network-pre.target
         After=local-fs.target nftables.service
         Before=network-pre.target docker.service
-        PartOf=nftables.service
-        ReloadPropagatedFrom=nftables.service
 
         [Service]
         Type=oneshot
         RemainAfterExit=yes
         ExecStart=/bin/sh /etc/skep/firewall/control load
-        ExecReload=/bin/sh /etc/skep/firewall/control load
 
         [Install]
-        WantedBy=multi-user.target nftables.service
+        WantedBy=multi-user.target
+        END
+          mkdir -p /etc/systemd/system/nftables.service.d
+          cat > /etc/systemd/system/nftables.service.d/skep-firewall.conf << 'END'
+        [Service]
+        ExecStartPost=-/bin/sh /etc/skep/firewall/control load
+        ExecReload=-/bin/sh /etc/skep/firewall/control load
+        ExecStopPost=-/bin/sh /etc/skep/firewall/control load
         END
           systemctl daemon-reload
           systemctl enable --quiet skep-firewall
@@ -120,14 +125,12 @@ final class FirewallScripts {
         fi
         """, "sh", CONTROL);
 
-    /** Only an active unit follows the reloads of another. */
-    static final Command START =
-            Command.mutating("sh", "-c", "[ ! -d /run/systemd/system ] || systemctl start skep-firewall");
-
     static final Command REMOVE = Command.mutating("sh", "-c", """
         set -eu
         if [ -e /etc/systemd/system/skep-firewall.service ]; then
           systemctl disable --quiet --now skep-firewall
+          rm -f /etc/systemd/system/nftables.service.d/skep-firewall.conf
+          [ ! -d /etc/systemd/system/nftables.service.d ] || rmdir --ignore-fail-on-non-empty /etc/systemd/system/nftables.service.d
           rm /etc/systemd/system/skep-firewall.service
           systemctl daemon-reload
         fi

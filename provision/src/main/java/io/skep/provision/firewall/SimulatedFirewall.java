@@ -47,7 +47,7 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
             undoTrial();
         } else if (line.equals(FirewallScripts.REMOVE.line())) {
             files.keySet().removeAll(Set.of(CONTROL, RULES, MEMBERS, TRIAL));
-        } else if (!line.equals(FirewallScripts.START.line())) {
+        } else {
             return Optional.empty();
         }
         return success("");
