@@ -46,7 +46,7 @@ END
     for ((index = 0; index < $1; index++)); do
         addresses+=("$(on -T -G "p$index" | awk '$1 == "hostname" { print $2 }')")
         # A container's systemd may finish booting as "degraded".
-        on -n "p$index" 'systemctl is-system-running --wait >/dev/null || true'
+        on -n -o ConnectionAttempts=60 "p$index" 'systemctl is-system-running --wait >/dev/null || true'
     done
 }
 
