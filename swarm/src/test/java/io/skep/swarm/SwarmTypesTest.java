@@ -33,7 +33,7 @@ class SwarmTypesTest {
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(52);
+        assertThat(names).doesNotHaveDuplicates().hasSize(57);
     }
 
     @Test
@@ -41,7 +41,7 @@ class SwarmTypesTest {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             for (Class<? extends Step> stepType : type.stepClasses().values()) {
                 for (var component : stepType.getRecordComponents()) {
-                    assertThat(component.getType()).isIn(Address.class, Entries.class, String.class);
+                    assertThat(component.getType()).isIn(Address.class, Entries.class, String.class, long.class);
                 }
             }
         }

@@ -264,7 +264,8 @@ class BuiltImagesTest {
         Fleet fleet = new Fleet(directory, BLOCKS);
         String first = deployed(fleet);
 
-        fleet.runSuccessfully("apply", "-auto-approve", "-replace=image.app");
+        fleet.runSuccessfully("plan", "-replace=image.app", "-out=replace.plan");
+        fleet.runSuccessfully("apply", "replace.plan");
 
         assertThat(images(fleet, "m")).hasSize(2).containsExactly(first, deployed(fleet));
         assertConverged(fleet);

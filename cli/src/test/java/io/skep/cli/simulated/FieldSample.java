@@ -31,6 +31,11 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry("service.mount.tmpfs.options", List.of("[\"exec\"]", "[\"noexec\"]")),
             Map.entry("service.registry_auth", List.of("false", "true")),
             Map.entry("service.constraints", List.of("[\"node.role==manager\"]", "[\"node.role==worker\"]")),
+            Map.entry("image.platform", List.of("\"linux/amd64\"", "\"linux/amd64/v2\"")),
+            Map.entry("image.context", List.of("\"alpha\"", "\"beta\"")),
+            Map.entry("image.dockerfile", List.of("\"../alpha/Dockerfile\"", "\"../beta/Dockerfile\"")),
+            Map.entry("image.build_host", List.of("host.one", "host.two")),
+            Map.entry("image.preload", List.of("[\"alpha.tar\"]", "[\"alpha.tar\", \"beta.tar\"]")),
             Map.entry("config.base64", List.of("\"aGVsbG8=\"", "\"YnllIQ==\"")),
             Map.entry("secret.value", List.of("sensitive(file(\"one.pem\"))", "sensitive(file(\"two.pem\"))")),
             Map.entry(

@@ -176,7 +176,13 @@ public abstract class FieldScenarios {
 
     /** Tests all fields of a resource kind at once, with a separate resource for each field. */
     void verifyFields(String kind, String extraBlocks, Map<String, String> commonAttributes) throws IOException {
-        List<FieldSample> samples = samples(kind, schema(kind));
+        verifyFields(kind, schema(kind), extraBlocks, commonAttributes);
+    }
+
+    /** Tests the fields of a block whose schema differs from that of its resource. */
+    void verifyFields(String kind, Schema schema, String extraBlocks, Map<String, String> commonAttributes)
+            throws IOException {
+        List<FieldSample> samples = samples(kind, schema);
         for (String phase : PHASES) {
             String blocks = samples.stream()
                     .map(sample -> sample.block(phase, commonAttributes))

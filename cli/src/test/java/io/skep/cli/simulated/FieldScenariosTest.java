@@ -6,10 +6,13 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.schema.Schema;
+import io.skep.provision.archive.ImageArchive;
 import io.skep.swarm.SwarmTypes;
+import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.legacy.LegacySchema;
 import io.skep.swarm.node.NodeType;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +79,17 @@ class FieldScenariosTest extends FieldScenarios {
     }
 
     @Test
+    void image_fields_converge() throws IOException {
+        for (String name : List.of("app", "alpha", "beta")) {
+            Files.writeString(
+                    Files.createDirectory(directory.resolve(name)).resolve("Dockerfile"),
+                    "FROM scratch AS " + name + "\n");
+            ImageArchive.writeEmpty(directory.resolve(name + ".tar"));
+        }
+        verifyFields("image", new ImageBlock().schema(), "", Map.of("context", "\"app\""));
+    }
+
+    @Test
     void legacy_swarm_fields_converge() throws IOException {
         String body = """
                 host "three" {
@@ -104,17 +118,19 @@ class FieldScenariosTest extends FieldScenarios {
                         "secret",
                         "config",
                         "volume",
+                        "image",
+                        "node_images",
                         "service");
     }
 
     @Test
     void every_field_has_its_scenario_and_every_scenario_its_field() {
         TreeSet<String> fields = new TreeSet<>();
-        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
+        for (ResourceType type : configurableTypes()) {
             collectKeys(fields, type.kind() + ".", configurableSchema(type));
         }
         TreeSet<String> tested = new TreeSet<>();
-        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
+        for (ResourceType type : configurableTypes()) {
             samples(type.kind(), configurableSchema(type)).forEach(sample -> {
                 assertThat(sample.body("set", Map.of()))
                         .as(sample.key())
@@ -133,6 +149,13 @@ class FieldScenariosTest extends FieldScenarios {
                 .containsAll(FieldSample.referencedKeys());
     }
 
+    /** Leaves out {@code node_images}, which has no block: skep derives it from the images and the nodes. */
+    private static List<ResourceType> configurableTypes() {
+        return SwarmTypes.resources(_ -> List.of()).stream()
+                .filter(type -> !type.kind().equals("node_images"))
+                .toList();
+    }
+
     /**
      * Returns the schema of the configurable fields. For resources declared inside a host block, the resource's own
      * schema also includes fields that only a refresh sets.
@@ -141,6 +164,7 @@ class FieldScenariosTest extends FieldScenarios {
         return switch (type.kind()) {
             case "node" -> NodeType.BLOCK_SCHEMA;
             case "legacy_swarm" -> LegacySchema.BLOCK;
+            case "image" -> new ImageBlock().schema();
             default -> type.schema();
         };
     }

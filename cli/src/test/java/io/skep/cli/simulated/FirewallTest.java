@@ -199,7 +199,7 @@ class FirewallTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"control members", "control try", "systemctl start skep-firewall"})
+    @ValueSource(strings = {"control members", "control try", "systemctl enable --quiet skep-firewall"})
     void resumes_after_a_failure(String command) {
         failing = command;
         failToApply();
