@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# race.sh [bare|engine]...: times five booted hosts to a converged swarm, with skep and with unchecked parallel shells.
-# With "engine", the hosts already have Docker Engine. Every run gets new hosts, which are created outside the timed part.
+# race.sh [bare|download|engine]...: times five booted hosts to a converged swarm, with skep and with unchecked parallel shells.
+# "bare" hosts hold the engine's package files, "download" hosts do not, and "engine" hosts have it installed.
+# Every run gets new hosts, which are created outside the timed part.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
 
@@ -55,8 +56,11 @@ END
 
 # row HOSTS METHOD LABEL
 row() {
-    local elapsed result
+    local elapsed result host
     create_hosts 5 "with_engine = $([ "$1" = engine ] && echo true || echo false)"
+    if [ "$1" = download ]; then
+        for host in p0 p1 p2 p3 p4; do on -n "$host" 'rm /var/cache/apt/archives/*.deb'; done
+    fi
     elapsed=$(seconds "with_$2")
     result=$(on -n p0 "docker node ls -q | wc -l; docker service ls --format '{{.Replicas}}'" | xargs)
     [ "$result" = "5 4/4" ] || fail "$2 did not converge: $result"
@@ -65,12 +69,12 @@ row() {
     destroy_hosts
 }
 
-[ $# -gt 0 ] || set -- bare engine
+[ $# -gt 0 ] || set -- bare download engine
 echo "| Hosts | Method | Seconds | Ratio |"
 echo "|---|---|--:|--:|"
 for hosts in "$@"; do
-    [ "$hosts" = bare ] || [ "$hosts" = engine ] || fail "usage: race.sh [bare|engine]..."
+    [[ $hosts =~ ^(bare|download|engine)$ ]] || fail "usage: race.sh [bare|download|engine]..."
     row "$hosts" shells shells
     row "$hosts" skep skep
-    [ "$hosts" = engine ] || row "$hosts" skep "skep, warm cache"
+    [ "$hosts" != download ] || row "$hosts" skep "skep, warm cache"
 done
