@@ -22,6 +22,7 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.service.rollout.RolloutFailure;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SwarmStatus;
 import io.skep.swarm.status.SwarmStatusReader;
@@ -142,13 +143,12 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
             for (ObjectNode service : reached.engine().list(ApiPath.to("/services"))) {
                 tasks.stream()
                         .filter(task -> task.path("ServiceID").equals(service.path("ID")))
-                        .filter(task -> Set.of("failed", "rejected")
-                                .contains(task.at("/Status/State").asString("")))
+                        .filter(task -> RolloutFailure.taskError(task).isPresent())
                         .max(Comparator.comparingLong(
                                 task -> task.at("/Version/Index").asLong(0)))
-                        .ifPresent(task -> taskErrors.put(
-                                service.at("/Spec/Name").asString(""),
-                                task.at("/Status/Err").asString("")));
+                        .flatMap(RolloutFailure::taskError)
+                        .ifPresent(
+                                error -> taskErrors.put(service.at("/Spec/Name").asString(""), error));
             }
         } catch (RemoteException e) {
             latest.keySet().forEach(name -> taskErrors.put(name, "not known: " + ErrorText.of(e)));

@@ -18,8 +18,20 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the exception for a failed rollout, including the output of the task that failed last. */
-final class RolloutFailure {
+public final class RolloutFailure {
+    private static final String CLEAN_EXIT = "exited with status 0, by itself or because it failed its health check";
+
     private RolloutFailure() {}
+
+    /** Returns why a task was rejected or ended unexpectedly, or empty if it did neither. */
+    public static Optional<String> taskError(ObjectNode task) {
+        String state = TaskSnapshot.of(task).state();
+        if (!state.equals("rejected") && !endedUnexpectedly(task)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                state.equals("complete") ? CLEAN_EXIT : task.at("/Status/Err").asString(""));
+    }
 
     static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status)
             throws InterruptedException {
@@ -58,8 +70,7 @@ final class RolloutFailure {
                 manager, service.get(), TaskSnapshot.of(failed.get()).id());
         List<String> output = new ArrayList<>();
         if (TaskSnapshot.of(failed.get()).state().equals("complete")) {
-            output.add("note: a task of " + name
-                    + " exited with status 0, by itself or because it failed its health check");
+            output.add("note: a task of " + name + " " + CLEAN_EXIT);
         }
         output.add("note: the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
         lines.forEach(line -> output.add("note: | " + line));
