@@ -106,6 +106,21 @@ class BuiltImagesTest {
     }
 
     @Test
+    void the_plan_reports_a_wrong_build_host_and_a_missing_archive() throws IOException {
+        Fleet fleet = new Fleet(directory, BLOCKS + "host \"bare\" {\ndriver \"simulated\" {}\n}\n");
+
+        fleet.edit(CONTEXT, CONTEXT + "\nbuild_host = \"typo\"");
+        assertThat(fleet.runExpecting(8, "plan"))
+                .containsIgnoringWhitespaces("host.typo, which is not in the topology");
+        fleet.edit("\"typo\"", "host.bare");
+        assertThat(fleet.runExpecting(8, "plan")).containsIgnoringWhitespaces("host.bare, which has no engine block");
+        fleet.edit("build_host = host.bare", "preload = [\"typo.tar\"]");
+        assertThat(fleet.runExpecting(0, "plan")).contains("Image archive not found");
+        ImageArchive.writeEmpty(directory.resolve("typo.tar"));
+        assertThat(fleet.runExpecting(0, "plan")).doesNotContain("Image archive not found");
+    }
+
+    @Test
     void a_missing_image_is_drift_of_one_node() throws IOException {
         Fleet fleet = new Fleet(directory, BLOCKS);
         fleet.world.engine("w-0").images().remove(deployed(fleet));

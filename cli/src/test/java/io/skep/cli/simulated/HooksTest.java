@@ -73,6 +73,24 @@ class HooksTest {
     }
 
     @Test
+    void the_plan_warns_about_a_local_program_that_cannot_run() throws IOException {
+        write("main.hcl", TOPOLOGY.replace("\"sh\", \"hook.sh\"", "\"./other.sh\""));
+        assertThat(planOutput()).containsIgnoringWhitespaces("runs \"./other.sh\", which does not exist");
+
+        write("other.sh", SCRIPT);
+        assertThat(planOutput()).containsIgnoringWhitespaces("which is not an executable file");
+
+        assertThat(directory.resolve("other.sh").toFile().setExecutable(true)).isTrue();
+        assertThat(planOutput()).doesNotContain("Hook cannot run");
+    }
+
+    private String planOutput() {
+        Left plan = skep.type("plan");
+        assertThat(plan.exit()).as(plan.err()).isZero();
+        return plan.out() + plan.err();
+    }
+
+    @Test
     void runs_once_for_each_new_host_and_not_in_a_plan_or_a_destroy() throws IOException {
         assertThat(succeed("plan"))
                 .contains("hook.record runs on after_create for m1, ", "hook.record runs on after_join for ");

@@ -2,13 +2,19 @@ package io.skep.plans.hook;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -37,6 +43,32 @@ public final class HookType implements ResourceType {
         return target.stored()
                 .<Observed>map(stored -> new Observed.Present(stored, Entries.NONE))
                 .orElseGet(Observed.Absent::new);
+    }
+
+    /** Warns about a wrong path now, because the hook may first run months later, in the middle of a rollout. */
+    @Override
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) {
+        // The shell looks a name without a slash up in a PATH that the hook's environment may change.
+        if (!(desired.spec().get(HookBlock.LOCAL) instanceof Value.Items(List<Value> words))
+                || words.isEmpty()
+                || !(words.getFirst() instanceof Value.Text(String program))
+                || !program.contains("/")) {
+            return PinnedSpec.NONE;
+        }
+        Path file = context.directory().resolve(program);
+        if (Files.isRegularFile(file) && Files.isExecutable(file)) {
+            return PinnedSpec.NONE;
+        }
+        boolean exists = Files.exists(file);
+        Diagnostic warning = Diagnostic.warning(
+                        "Hook cannot run",
+                        desired.address() + " (" + desired.location() + ") runs \"" + program + "\", which "
+                                + (exists ? "is not an executable file." : "does not exist."))
+                .withHint(
+                        exists
+                                ? "Make it executable with chmod +x, or name its interpreter first, as in [\"sh\", \"hook.sh\"]."
+                                : "The path is relative to the topology's directory, and each argument is an item of its own.");
+        return new PinnedSpec(Entries.NONE, List.of(warning));
     }
 
     @Override

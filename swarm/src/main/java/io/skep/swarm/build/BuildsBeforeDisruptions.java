@@ -23,8 +23,11 @@ public final class BuildsBeforeDisruptions implements OrderRule {
             if (!(node.step() instanceof BuildImage build)) {
                 continue;
             }
-            Optional<Address> replaced = new ImageSpec(build.spec())
-                    .buildHost()
+            Optional<Address> buildHost = new ImageSpec(build.spec()).buildHost();
+            buildHost
+                    .flatMap(host -> checkBuildHost(build.address(), host, context))
+                    .ifPresent(errors::add);
+            Optional<Address> replaced = buildHost
                     .map(host -> host.as("engine"))
                     .filter(engine -> context.change(engine) instanceof Change.Replace);
             if (replaced.isEmpty()) {
@@ -52,5 +55,17 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                     node);
         }
         return errors;
+    }
+
+    private static Optional<Diagnostic> checkBuildHost(Address image, Address host, PlanContext context) {
+        if (context.desiredAddresses("engine").contains(host.as("engine"))) {
+            return Optional.empty();
+        }
+        String problem =
+                context.desiredAddresses("host").contains(host) ? "has no engine block" : "is not in the topology";
+        return Optional.of(Diagnostic.error(
+                        "Invalid build host",
+                        context.describe(image) + " is built on " + host + ", which " + problem + ".")
+                .withHint("Set build_host to a host with an engine block, or remove it to build on this machine."));
     }
 }

@@ -25,6 +25,7 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,7 +127,7 @@ public final class ImageType implements ResourceType {
             expectedPlatform(context, spec, built)
                     .ifPresent(
                             platform -> PlannedPlatforms.of(context).byImage().put(desired.address(), platform));
-            return new PinnedSpec(pinned, List.of());
+            return new PinnedSpec(pinned, missingArchives(context, desired, subject));
         } catch (IOException e) {
             Diagnostic error = Diagnostic.error("Cannot read the build context", subject + ": " + e.getMessage() + ".")
                     .withHint(
@@ -138,6 +139,25 @@ public final class ImageType implements ResourceType {
                     .withHint("Start Docker Engine, or set build_host to build on one of the hosts.");
             return new PinnedSpec(pinned, List.of(warning));
         }
+    }
+
+    /** Only warns, because a hook may create the file. An {@code archive} that the image depends on is trusted to. */
+    private static List<Diagnostic> missingArchives(ReadContext context, Resource image, String subject) {
+        if (image.dependencies().stream()
+                .anyMatch(dependency -> dependency.kind().equals("archive"))) {
+            return List.of();
+        }
+        return new ImageSpec(image.spec())
+                .preload().stream()
+                        .map(context.directory()::resolve)
+                        .filter(file -> !Files.isRegularFile(file))
+                        .map(
+                                file -> Diagnostic.warning(
+                                                "Image archive not found",
+                                                subject + " preloads " + file + ", which is not a file.")
+                                        .withHint(
+                                                "Correct \"preload\". If an archive block builds the file, refer to it as archive.NAME.file."))
+                        .toList();
     }
 
     /** Returns the platform that the image will have, or empty if the host that builds it does not exist yet. */
