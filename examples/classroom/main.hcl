@@ -13,7 +13,6 @@ variable "driver" {
 
 host "node" {
   count  = 3
-  name   = "node-${count.index + 1}"
   driver = { (var.driver) = {} }
 
   engine {}
