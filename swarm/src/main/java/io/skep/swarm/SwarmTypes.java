@@ -26,6 +26,7 @@ import io.skep.swarm.recovery.RecoveryOperations;
 import io.skep.swarm.rules.DisruptionBatches;
 import io.skep.swarm.rules.DistinctPorts;
 import io.skep.swarm.rules.DistinctSubnets;
+import io.skep.swarm.rules.DrainsBeforeRollouts;
 import io.skep.swarm.rules.EncryptedOverlayCompatibility;
 import io.skep.swarm.rules.EngineBeforeSwarm;
 import io.skep.swarm.rules.ForbidSwarmReplacement;
@@ -119,6 +120,7 @@ public final class SwarmTypes {
                 new RequireManagerUnlock(),
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
+                new DrainsBeforeRollouts(),
                 new RemoveServicesBeforeNodes(),
                 new WorkersBeforeServices(),
                 new ProtectIngress(),

@@ -139,6 +139,19 @@ class ImageBuildTest {
 
     @Test
     @Order(4)
+    void the_next_apply_completes_a_build_and_a_copy_that_were_killed() throws Exception {
+        write("Dockerfile", DOCKERFILE.replace("COPY", "RUN echo busy-$((6 * 7)); sleep 5\nCOPY"));
+        write("page", "six");
+
+        killApplyAt("busy-42");
+        assertPage("four");
+        killApplyAt("sending ");
+
+        deploy("six");
+    }
+
+    @Test
+    @Order(5)
     void destroy_removes_the_image_from_the_nodes_and_the_local_engine() throws Exception {
         skep().succeed("destroy", "-auto-approve", "-target=image.app");
 
@@ -158,6 +171,15 @@ class ImageBuildTest {
         assertPage(page);
         skep().succeed("plan", "-detailed-exitcode");
         return output;
+    }
+
+    private void killApplyAt(String progress) throws InterruptedException {
+        LocalCommand.RunningProcess apply = skep().start("apply", "-auto-approve", "-json");
+        while (!apply.text().contains(progress) && apply.process().isAlive()) {
+            Thread.sleep(20);
+        }
+        apply.process().destroyForcibly();
+        assertThat(apply.await().exitCode()).as(apply.text()).isEqualTo(128 + 9);
     }
 
     private void assertPage(String page) throws InterruptedException {

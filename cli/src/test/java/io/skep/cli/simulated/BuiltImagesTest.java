@@ -2,7 +2,10 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.components.Components;
 import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.core.plan.PlanFile;
+import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -12,7 +15,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +86,55 @@ class BuiltImagesTest {
         assertThat(output).containsSubsequence("Copy images to w-2", "Join w-2");
         assertThat(images(fleet, "w-2")).containsExactlyInAnyOrder(first, deployed(fleet));
         assertConverged(fleet);
+    }
+
+    @Test
+    void a_removed_node_is_drained_before_a_rollout_that_also_rotates_a_config() throws IOException {
+        Fleet fleet = new Fleet(
+                directory,
+                BLOCKS.replace(GLOBAL, GLOBAL + "\nconfig { \nsource = config.site\ntarget = \"/site\"\n}") + """
+                config "site" { value = "one" }
+                """);
+        fleet.edit("count = 2", "count = 1");
+        fleet.edit("\"one\"", "\"two\"");
+        write("app/page", "2");
+
+        assertThat(stepsBefore(fleet, "Drain w-1")).contains("Build image app");
+        assertThat(stepsBefore(fleet, "Update service web")).contains("Drain w-1");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertConverged(fleet);
+    }
+
+    @Test
+    void a_node_that_a_new_role_excludes_is_demoted_before_the_rollout() throws IOException {
+        Fleet fleet = new Fleet(directory, BLOCKS.replace(GLOBAL, GLOBAL + "\nconstraints = [\"node.role==manager\"]"));
+        fleet.edit("role = \"worker\"", "role  = \"manager\"");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit("role  = \"manager\"", "role = \"worker\"");
+        write("app/page", "2");
+
+        assertThat(stepsBefore(fleet, "Update service web"))
+                .filteredOn(title -> title.startsWith("Demote "))
+                .hasSize(2);
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertConverged(fleet);
+    }
+
+    @Test
+    void a_removed_node_is_drained_before_a_rollout_only_if_it_cannot_pull_the_image() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("count = 2", "count = 1");
+        fleet.edit("swarm {}", """
+                swarm {}
+                service "pulled" { image = "web:1" }
+                service "preloaded" {
+                  image         = "web:1"
+                  resolve_image = "never"
+                }
+                """);
+
+        assertThat(stepsBefore(fleet, "Create service preloaded")).contains("Drain w-1");
+        assertThat(stepsBefore(fleet, "Create service pulled")).doesNotContain("Drain w-1");
     }
 
     @Test
@@ -353,6 +411,31 @@ class BuiltImagesTest {
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).contains("1 passed");
+    }
+
+    /** Plans, and returns the titles of all steps that must complete before the given one starts. */
+    private List<String> stepsBefore(Fleet fleet, String title) throws IOException {
+        fleet.runSuccessfully("plan", "-out=saved");
+        Map<String, PlannedStep> steps =
+                PlanFile.read(
+                                directory.resolve("saved"),
+                                Components.withFleet(fleet.world).types())
+                        .steps()
+                        .stream()
+                        .collect(Collectors.toMap(PlannedStep::id, step -> step));
+        PlannedStep last = steps.values().stream()
+                .filter(step -> step.step().title().equals(title))
+                .findFirst()
+                .orElseThrow();
+        Set<String> earlier = new HashSet<>();
+        Deque<String> remaining = new ArrayDeque<>(last.predecessors());
+        while (!remaining.isEmpty()) {
+            String id = remaining.pop();
+            if (earlier.add(id)) {
+                remaining.addAll(steps.get(id).predecessors());
+            }
+        }
+        return earlier.stream().map(id -> steps.get(id).step().title()).toList();
     }
 
     private static void assertConverged(Fleet fleet) {

@@ -401,22 +401,4 @@ class LegacySwarmTest {
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();
     }
-
-    /** Kills the running process when its lifetime ends. */
-    private static final class ProcessKiller implements Fate {
-        private volatile ProcessLifetime lifetime = ProcessLifetime.unlimited();
-
-        @Override
-        public void before(String target, String action) {
-            // A read has no side effects, so it is not a useful kill point.
-            if (!action.equals("look")) {
-                lifetime.onEvent();
-            }
-        }
-
-        @Override
-        public void after(String target, String action) {
-            before(target, action);
-        }
-    }
 }

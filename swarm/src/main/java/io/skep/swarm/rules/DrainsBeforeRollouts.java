@@ -1,0 +1,54 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.DeposedStep;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageType;
+import io.skep.swarm.node.drain.DrainNode;
+import io.skep.swarm.service.CreateService;
+import io.skep.swarm.service.UpdateService;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Drains the nodes that leave before a service with a built or preloaded image is created or updated. Those nodes get no
+ * new image and cannot pull it, so they would reject its tasks and fail the rollout.
+ *
+ * <p>Runs before {@link RemoveServicesBeforeNodes}, which would put the drains after the removal of a rotated secret,
+ * and so after the rollout.
+ */
+public final class DrainsBeforeRollouts implements OrderRule {
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> rollouts = graph.steps().stream()
+                .filter(node -> rollsOutLocalImage(node.step()))
+                .toList();
+        for (Node node : graph.steps()) {
+            Step step = node.step() instanceof DeposedStep deposed ? deposed.step() : node.step();
+            if (step instanceof DrainNode) {
+                graph.orderAllAfter(rollouts, node);
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean rollsOutLocalImage(Step step) {
+        return switch (step) {
+            case CreateService create -> hasLocalImage(create.spec());
+            case UpdateService update -> hasLocalImage(update.spec());
+            default -> false;
+        };
+    }
+
+    private static boolean hasLocalImage(Entries service) {
+        return ImageType.isUsedBy(service)
+                || Values.textOf(service, "resolve_image").equals(Optional.of("never"));
+    }
+}
