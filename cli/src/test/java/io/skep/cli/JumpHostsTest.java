@@ -131,6 +131,13 @@ class JumpHostsTest {
     }
 
     @Test
+    void the_hint_after_an_apply_suggests_no_docker_command_without_an_engine() throws Exception {
+        assertThat(run("apply", "-auto-approve")).as(err.toString()).isZero();
+
+        assertThat(out.toString()).contains("To log in to chained, run:").endsWith("ssh_config chained\n");
+    }
+
+    @Test
     void a_removed_jump_disappears_from_the_ssh_config() throws Exception {
         assertThat(run("apply", "-auto-approve")).isZero();
         writeTopology(TOPOLOGY.replace("jump { host = host.gate }", ""));

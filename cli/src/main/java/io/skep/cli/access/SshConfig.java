@@ -8,7 +8,6 @@ import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.ssh.config.SshConfigRenderer;
 import io.skep.provision.ssh.config.SshSyntax;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Writes the OpenSSH configuration with which users connect to hosts: {@code ssh -F .skep/ssh_config NAME}. It lists
@@ -52,30 +52,36 @@ public final class SshConfig {
     }
 
     /**
-     * Returns a hint with a command that inspects the cluster from its first manager, or from its first host if it has
-     * no manager. Returns empty if there is no such host to log in to.
+     * Returns a hint with a command that inspects the cluster from its first manager, or else its first engine, or that
+     * logs in to its first host. Returns empty if there is no such host to log in to.
      */
     public Optional<String> nextStepHint(State state) {
-        Optional<Address> manager = state.resources().values().stream()
-                .filter(resource -> resource.address().kind().equals("node"))
-                .filter(node -> Values.textOf(node.spec(), "role")
-                        .filter("manager"::equals)
-                        .isPresent())
-                .map(node -> node.address().as("host"))
+        Optional<ResourceState> manager = resources(state, "node")
+                .filter(node -> Values.textOf(node.spec(), "role").equals(Optional.of("manager")))
                 .findFirst();
-        return manager.or(() -> state.resources().keySet().stream()
-                        .filter(address -> address.kind().equals("host"))
-                        .findFirst())
-                .flatMap(host -> Optional.ofNullable(state.resources().get(host)))
-                .flatMap(host -> hintFor(host, manager.isPresent() ? "docker node ls" : "docker info"));
+        Optional<ResourceState> engine = resources(state, "engine").findFirst();
+        Optional<String> dockerCommand = manager.map(_ -> "docker node ls").or(() -> engine.map(_ -> "docker info"));
+        return manager.or(() -> engine)
+                .or(() -> resources(state, "host").findFirst())
+                .map(resource -> state.resources().get(resource.address().as("host")))
+                .flatMap(host -> hintFor(host, dockerCommand));
     }
 
-    private Optional<String> hintFor(ResourceState host, String dockerCommand) {
+    private static Stream<ResourceState> resources(State state, String kind) {
+        return state.resources().values().stream()
+                .filter(resource -> resource.address().kind().equals(kind));
+    }
+
+    private Optional<String> hintFor(ResourceState host, Optional<String> dockerCommand) {
+        String alias = SshSyntax.alias(nameOf(host));
+        String login =
+                "ssh -F " + Command.quoteAll(List.of(skep.displayPath(file).toString(), alias));
         return Endpoint.fromOutputs(host.outputs())
                 .filter(_ -> !SimulatedEndpoint.isSimulated(host.outputs()))
-                .map(endpoint -> "\nTo inspect the result on " + SshSyntax.alias(nameOf(host)) + ", run:\n  ssh -F "
-                        + Command.quoteAll(List.of(skep.displayPath(file).toString(), SshSyntax.alias(nameOf(host))))
-                        + (endpoint.user().equals("root") ? " " : " sudo ") + dockerCommand);
+                .map(endpoint -> dockerCommand
+                        .map(command -> "\nTo inspect the result on " + alias + ", run:\n  " + login
+                                + (endpoint.user().equals("root") ? " " : " sudo ") + command)
+                        .orElse("\nTo log in to " + alias + ", run:\n  " + login));
     }
 
     /** Returns the SSH endpoints by host name, excluding simulated hosts. */
