@@ -125,6 +125,26 @@ class UiTest {
     }
 
     @Test
+    void a_service_shows_its_published_ports() throws Exception {
+        String topology = TOPOLOGY.replace("replicas = 3", """
+                replicas = 3
+                port {
+                  target    = 80
+                  published = 8080
+                }
+                port {
+                  target   = 53
+                  protocol = "udp"
+                  mode     = "host"
+                }""");
+        try (ServedFleet ui = new ServedFleet(directory, topology, Fate.KIND, "-interval=100ms")) {
+            assertThat(ui.awaitFleet(_ -> true).at("/services/0/ports"))
+                    .extracting(JsonNode::asString)
+                    .containsExactly("dynamic->53/udp (host mode)", "8080->80/tcp");
+        }
+    }
+
+    @Test
     void a_rollout_shows_its_progress() throws Exception {
         try (ServedFleet ui = serve()) {
             ui.swarm()

@@ -26,13 +26,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param tasks all tasks, including the task history
  * @param nodes the details of each node, by node ID
  * @param rollouts the updates and rollbacks that have not completed, by service name
+ * @param ports the published ports, such as {@code 8080->80/tcp}, by service name
  */
 public record SwarmOverview(
         Address manager,
         SwarmStatus status,
         List<TaskInfo> tasks,
         Map<String, NodeDetails> nodes,
-        Map<String, Rollout> rollouts) {
+        Map<String, Rollout> rollouts,
+        Map<String, List<String>> ports) {
 
     private static final Set<String> UNFINISHED = Set.of("updating", "paused", "rollback_started", "rollback_paused");
 
@@ -83,7 +85,32 @@ public record SwarmOverview(
                 status,
                 TaskListing.read(context, manager).tasks(),
                 readNodes(manager),
-                readRollouts(manager));
+                readRollouts(manager),
+                readPorts(manager));
+    }
+
+    private static Map<String, List<String>> readPorts(EngineReader manager)
+            throws RemoteException, InterruptedException {
+        Map<String, List<String>> ports = new HashMap<>();
+        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
+            // Only the endpoint has the numbers that Swarm picks, but it is empty until they are allocated.
+            JsonNode allocated = service.at("/Endpoint/Ports");
+            ports.put(
+                    service.at("/Spec/Name").asString(""),
+                    (allocated.isEmpty() ? service.at("/Spec/EndpointSpec/Ports") : allocated)
+                            .valueStream()
+                            .map(SwarmOverview::describePort)
+                            .toList());
+        }
+        return ports;
+    }
+
+    private static String describePort(JsonNode port) {
+        long published = port.path("PublishedPort").asLong(0);
+        return (published == 0 ? "dynamic" : Long.toString(published)) + "->"
+                + port.path("TargetPort").asLong(0) + "/"
+                + port.path("Protocol").asString("tcp")
+                + (port.path("PublishMode").asString("").equals("host") ? " (host mode)" : "");
     }
 
     private static Map<String, NodeDetails> readNodes(EngineReader manager)

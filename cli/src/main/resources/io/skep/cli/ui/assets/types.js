@@ -57,6 +57,7 @@
  * @property {boolean} managed
  * @property {string} mode
  * @property {string} image
+ * @property {string[]} ports
  * @property {number} running
  * @property {number} desired
  * @property {string} status

@@ -13,7 +13,7 @@ const CLOCK = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
 
 /** @param {Page} page */
 export function findServices(page) {
-  return page.fleet.services.filter((service) => matches(page.query, [service.name, service.status, service.image, service.mode]));
+  return page.fleet.services.filter((service) => matches(page.query, [service.name, service.status, service.image, service.mode, ...service.ports]));
 }
 
 /** @param {Service} service */
@@ -73,6 +73,7 @@ export function serviceView(page, name) {
       facts([
         ["Tasks", replicas(service)],
         ["Mode", service.mode],
+        ["Published ports", service.ports.join(", ")],
         ["Managed by skep", service.managed ? "yes" : "no"],
         ["Recently failed tasks", service.failures.count],
         ["Rollout", rollout(service)],
