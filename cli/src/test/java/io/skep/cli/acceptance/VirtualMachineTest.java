@@ -77,9 +77,8 @@ class VirtualMachineTest {
             }
             """;
 
-    private static final Path HOME = Path.of(System.getProperty("skep.home"));
-    private static final Path MACHINE_DIRECTORY =
-            Path.of(System.getProperty("user.home"), ".local", "share", "skep", "qemu", "imitated-alpha");
+    private static final QemuMachines MACHINES = new QemuMachines("imitated", List.of("alpha"));
+    private static final Path MACHINE_DIRECTORY = MACHINES.directory("alpha");
     private static final Duration TIMEOUT = Duration.ofMinutes(60);
 
     @TempDir
@@ -91,22 +90,19 @@ class VirtualMachineTest {
 
     @BeforeAll
     void buildCloudImage() throws IOException, InterruptedException {
-        Result build = new LocalCommand(HOME, "bin/cloud-image.sh", "trixie", "target/images").run();
-        assertThat(build.exitCode()).as(build.text()).isZero();
-        String image = build.text().lines().toList().getLast();
+        Path image = QemuMachines.cloudImage();
         try (ServerSocket socket = new ServerSocket(0)) {
             port = socket.getLocalPort();
         }
         Example example = Example.fromText(TOPOLOGY, "imitated", root);
-        skep = example.skep(
-                Map.of("SKEP_VAR_image", HOME.resolve(image).toString(), "SKEP_VAR_port", Integer.toString(port)));
+        skep = example.skep(Map.of("SKEP_VAR_image", image.toString(), "SKEP_VAR_port", Integer.toString(port)));
         alpha = new OwnKernelHost(example, "alpha");
-        removeMachine();
+        MACHINES.remove();
     }
 
     @AfterAll
     void cleanUp() throws InterruptedException {
-        removeMachine();
+        MACHINES.remove();
     }
 
     @Test
@@ -207,14 +203,5 @@ class VirtualMachineTest {
         long pid = Long.parseLong(
                 Files.readString(MACHINE_DIRECTORY.resolve("pid")).strip());
         return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("the virtual machine is not running"));
-    }
-
-    /** Removes the virtual machine that a failed run may have left behind. */
-    private static void removeMachine() throws InterruptedException {
-        String line = """
-                pid=$(cat "$0/pid" 2> /dev/null) && grep -qas imitated-alpha "/proc/$pid/cmdline" && kill "$pid"
-                rm -rf "$0"
-                """;
-        new LocalCommand(HOME, "sh", "-c", line, MACHINE_DIRECTORY.toString()).run();
     }
 }
