@@ -93,8 +93,9 @@ class FirewallMeshTest {
         Example example = Example.fromText(TOPOLOGY.formatted(QemuMachines.cloudImage(), allowed, other), "mesh", root);
         OwnKernelHost manager = new OwnKernelHost(example, "manager");
 
-        example.skep().succeed("apply", "-auto-approve");
+        Result apply = example.skep().start("apply", "-auto-approve").await(Duration.ofHours(1));
 
+        assertThat(apply.exitCode()).as(apply.text()).isZero();
         assertThat(fetch(allowed, Duration.ofMinutes(2))).isEqualTo("here\n");
         assertThatThrownBy(() -> fetch(other, Duration.ofSeconds(20))).isInstanceOf(HttpTimeoutException.class);
         Result request = manager.tryExec(

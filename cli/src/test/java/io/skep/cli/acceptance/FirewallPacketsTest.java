@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends packets to a swarm with firewalls from a lab host outside it. A refused connection has passed the firewall,
- * which only drops. That is how the routing mesh is tested, since a shared kernel may have no IPVS to serve it.
+ * which only drops. A shared kernel may have no IPVS, so the real routing mesh is left to {@link FirewallMeshTest}.
  */
 @Tag("slow")
 @Tag("hosts")

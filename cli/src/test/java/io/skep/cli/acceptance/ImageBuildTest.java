@@ -152,6 +152,20 @@ class ImageBuildTest {
 
     @Test
     @Order(5)
+    void a_node_that_leaves_during_a_rollout_rejects_no_task() throws Exception {
+        example.edit("swarm { role = \"worker\" }", "");
+        write("page", "seven");
+
+        skep().succeed("apply", "-auto-approve");
+
+        assertThat(example.lab().exec("classic", "docker", "service", "ps", "--format={{.CurrentState}}", "web"))
+                .noneMatch(state -> state.startsWith("Rejected"));
+        assertThat(example.lab().exec("classic", "sh", "-c", "docker exec $(docker ps -q) cat /page"))
+                .containsExactly("seven");
+    }
+
+    @Test
+    @Order(6)
     void destroy_removes_the_image_from_the_nodes_and_the_local_engine() throws Exception {
         skep().succeed("destroy", "-auto-approve", "-target=image.app");
 

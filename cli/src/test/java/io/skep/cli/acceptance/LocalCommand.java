@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A program to run on this machine, either to completion or in the background. Its output goes to a file, so it never
@@ -23,9 +23,13 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
 
         /** Waits up to twenty minutes for the program to exit. */
         Result await() throws InterruptedException {
-            if (!process.waitFor(20, TimeUnit.MINUTES)) {
+            return await(Duration.ofMinutes(20));
+        }
+
+        Result await(Duration limit) throws InterruptedException {
+            if (!process.waitFor(limit)) {
                 process.destroyForcibly();
-                throw new AssertionError("still running after twenty minutes:\n" + text());
+                throw new AssertionError("still running after " + limit.toMinutes() + " minutes:\n" + text());
             }
             return new Result(process.exitValue(), text());
         }
