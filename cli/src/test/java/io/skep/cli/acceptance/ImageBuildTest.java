@@ -160,7 +160,12 @@ class ImageBuildTest {
 
         assertThat(example.lab().exec("classic", "docker", "service", "ps", "--format={{.CurrentState}}", "web"))
                 .noneMatch(state -> state.startsWith("Rejected"));
-        assertThat(example.lab().exec("classic", "sh", "-c", "docker exec $(docker ps -q) cat /page"))
+        assertThat(example.lab()
+                        .exec(
+                                "classic",
+                                "sh",
+                                "-c",
+                                "docker exec $(docker ps -qf label=com.docker.swarm.task) cat /page"))
                 .containsExactly("seven");
     }
 
@@ -198,7 +203,12 @@ class ImageBuildTest {
 
     private void assertPage(String page) throws InterruptedException {
         for (String host : HOSTS) {
-            assertThat(example.lab().exec(host, "sh", "-c", "docker exec $(docker ps -q) cat /token /page"))
+            assertThat(example.lab()
+                            .exec(
+                                    host,
+                                    "sh",
+                                    "-c",
+                                    "docker exec $(docker ps -qf label=com.docker.swarm.task) cat /token /page"))
                     .as(host)
                     .containsExactly("canary 'token'", page);
         }
