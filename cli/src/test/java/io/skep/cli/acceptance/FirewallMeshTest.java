@@ -14,6 +14,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,10 @@ class FirewallMeshTest {
     private static final String TOPOLOGY = """
             skep { name = "mesh" }
 
+            variable "image" { type = string }
+            variable "allowed" { type = number }
+            variable "other" { type = number }
+
             archive "web" {
               file  = "images/web.tar"
               build = ["sh", "../images/make-image.sh", "images/web.tar", "web:1", "busybox-static"]
@@ -40,10 +45,10 @@ class FirewallMeshTest {
               for_each = toset(["manager", "worker"])
               name     = each.key
               driver "qemu" {
-                image         = "%s"
+                image         = var.image
                 disk          = "4g"
                 kvm           = false
-                publish_ports = each.key == "manager" ? ["%d:8081", "%d:8082"] : []
+                publish_ports = each.key == "manager" ? ["${var.allowed}:8081", "${var.other}:8082"] : []
               }
               engine { preload = [archive.web.file] }
               swarm { role = each.key }
@@ -90,10 +95,14 @@ class FirewallMeshTest {
             allowed = first.getLocalPort();
             other = second.getLocalPort();
         }
-        Example example = Example.fromText(TOPOLOGY.formatted(QemuMachines.cloudImage(), allowed, other), "mesh", root);
+        Example example = Example.fromText(TOPOLOGY, "mesh", root);
+        Skep skep = example.skep(Map.of(
+                "SKEP_VAR_image", QemuMachines.cloudImage().toString(),
+                "SKEP_VAR_allowed", Integer.toString(allowed),
+                "SKEP_VAR_other", Integer.toString(other)));
         OwnKernelHost manager = new OwnKernelHost(example, "manager");
 
-        Result apply = example.skep().start("apply", "-auto-approve").await(Duration.ofHours(1));
+        Result apply = skep.start("apply", "-auto-approve").await(Duration.ofHours(1));
 
         assertThat(apply.exitCode()).as(apply.text()).isZero();
         assertThat(fetch(allowed, Duration.ofMinutes(2))).isEqualTo("here\n");
@@ -104,11 +113,11 @@ class FirewallMeshTest {
         assertThat(manager.exec("sudo ip xfrm state")).anyMatch(line -> line.contains("proto esp"));
 
         example.edit("ports = [\"8081\"]", "ports = [\"8082\"]");
-        example.skep().succeed("apply", "-auto-approve");
+        skep.succeed("apply", "-auto-approve");
 
         assertThat(fetch(other, Duration.ofMinutes(2))).isEqualTo("here\n");
         assertThatThrownBy(() -> fetch(allowed, Duration.ofSeconds(20))).isInstanceOf(HttpTimeoutException.class);
-        example.skep().succeed("plan", "-detailed-exitcode");
+        skep.succeed("plan", "-detailed-exitcode");
     }
 
     /** QEMU accepts the connection before the guest does, so a dropped packet shows as a timeout of the response. */
