@@ -20,6 +20,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -427,15 +428,15 @@ class BuiltImagesTest {
                 .filter(step -> step.step().title().equals(title))
                 .findFirst()
                 .orElseThrow();
-        Set<String> earlier = new HashSet<>();
+        Set<PlannedStep> earlier = new HashSet<>();
         Deque<String> remaining = new ArrayDeque<>(last.predecessors());
         while (!remaining.isEmpty()) {
-            String id = remaining.pop();
-            if (earlier.add(id)) {
-                remaining.addAll(steps.get(id).predecessors());
+            PlannedStep step = Objects.requireNonNull(steps.get(remaining.pop()));
+            if (earlier.add(step)) {
+                remaining.addAll(step.predecessors());
             }
         }
-        return earlier.stream().map(id -> steps.get(id).step().title()).toList();
+        return earlier.stream().map(step -> step.step().title()).toList();
     }
 
     private static void assertConverged(Fleet fleet) {

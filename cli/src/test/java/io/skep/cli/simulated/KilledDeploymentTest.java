@@ -19,42 +19,57 @@ class KilledDeploymentTest {
     /** Odd, so that kills land both before and after operations. */
     private static final int STRIDE = Boolean.getBoolean("skep.soak") ? 1 : 23;
 
-    private static final String TOPOLOGY = """
-            skep { name = "shop" }
-            host "n" {
-              for_each = toset(["m", "%s"])
-              name     = each.key
-              driver "simulated" {}
-              engine {}
-              swarm { role = each.key == "m" ? "manager" : "worker" }
-              firewall {
-                allow { ports = ["%d"] }
-              }
-            }
-            swarm {}
-            image "app" { context = "./app" }
-            service "web" {
-              image = image.app.name
-              mode  = "global"
-            }
-            """;
-
-    private final ProcessKiller killer = new ProcessKiller();
-    private Path directory;
-    private SimulatedWorld world;
-    private SimulatedSkep skep;
-    private int killPoint = 1;
-
     @Test
     void the_next_run_completes_the_work(@TempDir Path root) throws IOException {
-        for (boolean killed = true; killed; killPoint += STRIDE) {
-            directory = root.resolve("at-" + killPoint);
-            Files.createDirectories(directory.resolve("app"));
+        int killPoint = 1;
+        while (new Trial(root.resolve("at-" + killPoint), killPoint).run()) {
+            killPoint += STRIDE;
+        }
+        assertThat(killPoint).as("number of kill points").isGreaterThan(100);
+    }
+
+    private static String topology(String worker, int port) {
+        return """
+                skep { name = "shop" }
+                host "n" {
+                  for_each = toset(["m", "%s"])
+                  name     = each.key
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = each.key == "m" ? "manager" : "worker" }
+                  firewall {
+                    allow { ports = ["%d"] }
+                  }
+                }
+                swarm {}
+                image "app" { context = "./app" }
+                service "web" {
+                  image = image.app.name
+                  mode  = "global"
+                }
+                """.formatted(worker, port);
+    }
+
+    /** One cluster, in which each command is first killed at the same point. */
+    private static final class Trial {
+        private final ProcessKiller killer = new ProcessKiller();
+        private final Path directory;
+        private final int killPoint;
+        private final SimulatedWorld world;
+        private final SimulatedSkep skep;
+
+        Trial(Path directory, int killPoint) {
+            this.directory = directory;
+            this.killPoint = killPoint;
             FakePace clock = new FakePace();
             world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, killer);
             skep = new SimulatedSkep(directory, world, clock);
+        }
 
-            killed = deploy("old", 8001);
+        /** Returns whether any command ran long enough to be killed. */
+        boolean run() throws IOException {
+            Files.createDirectories(directory.resolve("app"));
+            boolean killed = deploy("old", 8001);
             String previous = deployedImage();
             killed |= deploy("new", 8002);
             assertThat(world.engine("m").images().names())
@@ -64,65 +79,65 @@ class KilledDeploymentTest {
             killed |= killAndResume("destroy");
             assertThat(world.names()).as("hosts after a kill at %d", killPoint).isEmpty();
             world.close();
+            return killed;
         }
-        assertThat(killPoint).as("number of kill points").isGreaterThan(100);
-    }
 
-    /** Deploys a new source with the given worker and open port. Returns whether the first attempt was killed. */
-    private boolean deploy(String worker, int port) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.formatted(worker, port));
-        Files.writeString(directory.resolve("app/Dockerfile"), "FROM scratch\nEXPOSE " + port + "\n");
+        /** Deploys a new source with the given worker and open port. Returns whether the first attempt was killed. */
+        private boolean deploy(String worker, int port) throws IOException {
+            Files.writeString(directory.resolve("main.hcl"), topology(worker, port));
+            Files.writeString(directory.resolve("app/Dockerfile"), "FROM scratch\nEXPOSE " + port + "\n");
 
-        boolean killed = killAndResume("apply");
+            boolean killed = killAndResume("apply");
 
-        succeed("plan", "-detailed-exitcode");
-        List<String> hosts = List.of("m", worker);
-        assertThat(world.names()).containsExactlyInAnyOrderElementsOf(hosts);
-        assertThat(swarm().objects("tasks"))
-                .as("tasks after a kill at %d", killPoint)
-                .noneMatch(task -> task.at("/Status/State").asString("").equals("rejected"));
-        for (String host : hosts) {
-            String where = host + " after a kill at " + killPoint;
-            assertThat(world.engine(host).images().names()).as(where).contains(deployedImage());
-            assertThat(firewallFile(host, "rules.nft")).as(where).contains("tcp dport " + port + " accept");
-            assertThat(firewallFile(host, "members.nft").lines().filter(line -> line.startsWith("add element")))
-                    .as(where)
-                    .containsExactlyInAnyOrderElementsOf(hosts.stream()
-                            .map(member -> "add element inet skep members4 { "
-                                    + world.engine(member).address() + " }")
-                            .toList());
+            succeed("plan", "-detailed-exitcode");
+            List<String> hosts = List.of("m", worker);
+            assertThat(world.names()).containsExactlyInAnyOrderElementsOf(hosts);
+            assertThat(swarm().objects("tasks"))
+                    .as("tasks after a kill at %d", killPoint)
+                    .noneMatch(task -> task.at("/Status/State").asString("").equals("rejected"));
+            for (String host : hosts) {
+                String where = host + " after a kill at " + killPoint;
+                assertThat(world.engine(host).images().names()).as(where).contains(deployedImage());
+                assertThat(firewallFile(host, "rules.nft")).as(where).contains("tcp dport " + port + " accept");
+                assertThat(firewallFile(host, "members.nft").lines().filter(line -> line.startsWith("add element")))
+                        .as(where)
+                        .containsExactlyInAnyOrderElementsOf(hosts.stream()
+                                .map(member -> "add element inet skep members4 { "
+                                        + world.engine(member).address() + " }")
+                                .toList());
+            }
+            return killed;
         }
-        return killed;
-    }
 
-    private boolean killAndResume(String command) {
-        killer.lifetime = ProcessLifetime.killedAt(killPoint);
-        skep.type(command, "-auto-approve");
-        boolean killed = killer.lifetime.hasEnded();
-        killer.lifetime = ProcessLifetime.unlimited();
-        succeed(command, "-auto-approve");
-        return killed;
-    }
+        private boolean killAndResume(String command) {
+            killer.lifetime = ProcessLifetime.killedAt(killPoint);
+            skep.type(command, "-auto-approve");
+            boolean killed = killer.lifetime.hasEnded();
+            killer.lifetime = ProcessLifetime.unlimited();
+            succeed(command, "-auto-approve");
+            return killed;
+        }
 
-    private void succeed(String... args) {
-        Left result = skep.type(args);
-        assertThat(result.exit())
-                .as("%s after a kill at %d:%n%s%s", args[0], killPoint, result.out(), result.err())
-                .isZero();
-    }
+        private void succeed(String... args) {
+            Left result = skep.type(args);
+            assertThat(result.exit())
+                    .as("%s after a kill at %d:%n%s%s", args[0], killPoint, result.out(), result.err())
+                    .isZero();
+        }
 
-    private String firewallFile(String host, String name) {
-        return world.file(host, "/etc/skep/firewall/" + name).orElseThrow();
-    }
+        private String firewallFile(String host, String name) {
+            return world.file(host, "/etc/skep/firewall/" + name).orElseThrow();
+        }
 
-    private String deployedImage() {
-        return swarm().objects("services")
-                .getFirst()
-                .at("/Spec/TaskTemplate/ContainerSpec/Image")
-                .asString();
-    }
+        private String deployedImage() {
+            return swarm().objects("services")
+                    .getFirst()
+                    .at("/Spec/TaskTemplate/ContainerSpec/Image")
+                    .asString();
+        }
 
-    private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
+        private FakeSwarm swarm() {
+            return world.swarms().iterator().next();
+        }
     }
 }
