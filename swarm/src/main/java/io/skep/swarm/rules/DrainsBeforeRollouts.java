@@ -8,13 +8,12 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.node.drain.DrainNode;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.UpdateService;
+import io.skep.swarm.service.spec.ImagePolicy;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Drains the nodes that leave before a service with a built or preloaded image is created or updated. Those nodes get no
@@ -48,7 +47,6 @@ public final class DrainsBeforeRollouts implements OrderRule {
     }
 
     private static boolean hasLocalImage(Entries service) {
-        return ImageType.isUsedBy(service)
-                || Values.textOf(service, "resolve_image").equals(Optional.of("never"));
+        return ImageType.isUsedBy(service) || ImagePolicy.of(service) == ImagePolicy.NEVER;
     }
 }
