@@ -72,6 +72,12 @@ final class HostBlock implements BlockType {
         return new HostType().outputNames();
     }
 
+    /** A simulated host drops the settings of the driver that it stands in for. */
+    @Override
+    public boolean consumesSensitive(String attribute) {
+        return simulated && attribute.equals("driver");
+    }
+
     @Override
     public Set<String> kinds() {
         return Set.of(

@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,12 +22,15 @@ import java.util.regex.Pattern;
 /**
  * Converts an attribute value to the canonical form of its type, or reports what was expected and what was found.
  * Unknown values pass through unchanged. A sensitive value is converted and stays sensitive, and error messages never
- * show it. Callers must run the conversion again once unknown and sensitive values have been computed during apply.
+ * show it.  Callers must run the conversion again once unknown values have been computed during apply.
  */
 public final class AttributeConversion {
 
     /** The key under which a resource reference carries its address, so that its kind can be checked. */
     public static final String RESOURCE_KEY = "resource";
+
+    /** The source expression of a secret that its conversion changed. Stored in plans and states. */
+    public static final String CONVERSION = "skep::convert_attribute(value, type)";
 
     private static final Pattern MODULE_PREFIX =
             Pattern.compile("^(?:module\\.[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?\\.)+");
@@ -52,6 +56,58 @@ public final class AttributeConversion {
         return new AttributeConversion(range, true, diagnostics).convertValue(value, type, path);
     }
 
+    /** Returns the error for an attribute that was given a sensitive value, but cannot take one. */
+    public static Diagnostic sensitiveNotAllowed(String path, SourceRange range) {
+        return Diagnostic.error(
+                        "Sensitive value not allowed",
+                        "\"" + path + "\" cannot be sensitive, because plans and states show it.",
+                        range)
+                .withHint("If the value is no secret, wrap it in nonsensitive(...).");
+    }
+
+    /** Repeats the conversion that a {@link #CONVERSION} source describes, given its captured values. */
+    public static Optional<Value> repeat(Entries captured, SourceRange range) {
+        return convert(
+                OpaqueValues.reveal(captured.get("value")),
+                parseType(Values.textOf(captured, "type").orElseThrow()),
+                "",
+                range,
+                new Diagnostics());
+    }
+
+    private static Value.Source conversionSource(Secret secret, Type type) {
+        return new Value.Source(
+                CONVERSION, Entries.NONE.with("value", secret).with("type", Values.text(formatType(type))));
+    }
+
+    /** Describes as much of a type as decides the result of a successful conversion, such as {@code map list size}. */
+    private static String formatType(Type type) {
+        return switch (type) {
+            case Type.Text _, Type.OneOf _, Type.Form _, Type.Reference _ -> "string";
+            case Type.Number _ -> "number";
+            case Type.Bool _ -> "bool";
+            case Type.Duration _ -> "duration";
+            case Type.Size _ -> "size";
+            case Type.ListOf(Type element, boolean ordered) -> (ordered ? "list " : "set ") + formatType(element);
+            case Type.MapOf(Type element, boolean _) -> "map " + formatType(element);
+            case Type.Anything _ -> "any";
+        };
+    }
+
+    private static Type parseType(String text) {
+        String[] words = text.split(" ", 2);
+        return switch (words[0]) {
+            case "string" -> new Type.Text();
+            case "number" -> new Type.Number(false);
+            case "bool" -> new Type.Bool();
+            case "duration" -> new Type.Duration();
+            case "size" -> new Type.Size();
+            case "list", "set" -> new Type.ListOf(parseType(words[1]), words[0].equals("list"));
+            case "map" -> new Type.MapOf(parseType(words[1]), false);
+            default -> new Type.Anything();
+        };
+    }
+
     private Optional<Value> convertValue(Value value, Type type, String path) {
         if (OpaqueValues.isUnknown(value)) {
             return Optional.of(value);
@@ -59,7 +115,8 @@ public final class AttributeConversion {
         if (value instanceof Secret secret) {
             return new AttributeConversion(range, false, diagnostics)
                     .convertValue(secret.inner(), type, path)
-                    .map(inner -> new Secret(inner, secret.source()));
+                    .map(inner -> new Secret(
+                            inner, inner.equals(secret.inner()) ? secret.source() : conversionSource(secret, type)));
         }
         return switch (type) {
             case Type.Text _ ->
@@ -85,6 +142,11 @@ public final class AttributeConversion {
                         .flatMap(text -> SizeSyntax.parseBytes(text.text()))
                         .<Value>map(Value.Numeric::new)
                         .or(() -> reportMismatch(path, "a size such as \"512m\", \"2g\" or a number of bytes", value));
+            case Type.Reference _
+            when !mayQuoteValues -> {
+                diagnostics.add(sensitiveNotAllowed(path, range));
+                yield Optional.empty();
+            }
             case Type.Reference(String kind) -> convertReference(value, kind, path);
             case Type.ListOf(Type element, boolean ordered) -> convertList(value, element, ordered, path);
             case Type.MapOf(Type element, boolean _) -> convertMap(value, element, path);
@@ -169,8 +231,10 @@ public final class AttributeConversion {
             if (entry.getValue() instanceof Value.Nothing) {
                 continue;
             }
-            Optional<Value> convertedValue =
-                    convertValue(entry.getValue(), element, path + "[" + ValuePrinter.quote(entry.getKey()) + "]");
+            Optional<Value> convertedValue = convertValue(
+                    entry.getValue(),
+                    element,
+                    path + "[" + (mayQuoteValues ? ValuePrinter.quote(entry.getKey()) : "...") + "]");
             convertedValue.ifPresent(inner -> converted.put(entry.getKey(), inner));
             allValid &= convertedValue.isPresent();
         }

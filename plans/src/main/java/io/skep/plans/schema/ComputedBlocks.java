@@ -8,6 +8,7 @@ import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Label;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -58,7 +60,10 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
                     attribute.name(),
                     attribute.nameRange(),
                     List.of(label),
-                    toBody(attribute, content),
+                    toBody(
+                            attribute,
+                            OpaqueValues.entry(value.get(), label.text()),
+                            content.entries().keySet()),
                     attribute.nameRange(),
                     attribute.range()));
         }
@@ -71,11 +76,11 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
         return Optional.empty();
     }
 
-    private Body toBody(AttributeSyntax attribute, Entries content) {
+    private Body toBody(AttributeSyntax attribute, Value content, Set<String> names) {
         List<AttributeSyntax> attributes = new ArrayList<>();
-        content.entries().forEach((name, value) -> {
+        names.forEach(name -> {
             Expression placeholder = new Literal.Null(attribute.expression().range());
-            placeholderValues.put(placeholder, value);
+            placeholderValues.put(placeholder, OpaqueValues.entry(content, name));
             attributes.add(new AttributeSyntax(name, attribute.expression().range(), placeholder, attribute.range()));
         });
         return new Body(attributes, List.of(), attribute.range());

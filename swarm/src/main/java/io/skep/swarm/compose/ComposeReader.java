@@ -111,12 +111,18 @@ public final class ComposeReader {
             }
             EnvFile.Parsed parsed = format == EnvFormat.RAW
                     ? EnvFile.readRaw(text, environment::text)
-                    : EnvFile.read(text, environment::text, earlierVariables, environment::sensitiveValue);
+                    : EnvFile.read(text, environment::text, earlierVariables);
             warn(
                     "Variable not set",
                     path,
                     parsed.unsetLines(),
                     "a dollar sign is followed by the name of a variable that is not set. For a literal dollar sign, write $$.",
+                    location);
+            warn(
+                    "Text after a closing quote",
+                    path,
+                    parsed.literalLines(),
+                    "docker compose rejects this, so skep takes the value literally, with its quotes. Escape a quote inside a value with a backslash.",
                     location);
             if (format == EnvFormat.SERVICE) {
                 warn(
@@ -193,15 +199,7 @@ public final class ComposeReader {
                 .ifPresent(parsed -> readBytes(path, location).ifPresent(bytes -> {
                     String text = UserFiles.decodeLeniently(bytes);
                     parsed.variables()
-                            .forEach((name, value) -> result.put(
-                                    name,
-                                    new FileVariable(
-                                            path,
-                                            text,
-                                            name,
-                                            value,
-                                            Optional.ofNullable(
-                                                    parsed.derivedFromSecrets().get(name)))));
+                            .forEach((name, value) -> result.put(name, new FileVariable(path, text, name, value)));
                 }));
         return result;
     }

@@ -1,5 +1,6 @@
 package io.skep.swarm.compose;
 
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Secret;
@@ -14,11 +15,12 @@ import java.util.TreeMap;
  * The variables available for interpolation in a Compose file. The {@code stack} block takes precedence over the
  * process environment, which takes precedence over {@code .env}.
  *
- * @param block the {@code environment} of the {@code stack} block, which may contain sensitive values
+ * @param block the {@code environment} of the {@code stack} block, which may be sensitive in part or as a whole
  * @param process the process environment
  * @param dotEnv the variables defined in {@code .env}
  */
-public record ComposeVariables(Entries block, Map<String, String> process, Map<String, FileVariable> dotEnv) {
+public record ComposeVariables(
+        Value block, Map<String, String> process, Map<String, FileVariable> dotEnv, SensitiveMarks marks) {
 
     /**
      * Returns a copy that falls back to the variables of another {@code .env} file, such as that of an included Compose
@@ -27,57 +29,41 @@ public record ComposeVariables(Entries block, Map<String, String> process, Map<S
     ComposeVariables withFallback(Map<String, FileVariable> fallback) {
         Map<String, FileVariable> merged = new TreeMap<>(fallback);
         merged.putAll(dotEnv);
-        return new ComposeVariables(block, process, merged);
+        return new ComposeVariables(block, process, merged, marks);
     }
 
-    /** Returns the value of a variable as plain text, even if it is sensitive. */
+    /** Returns the text to substitute for a variable, which contains marks if the variable is sensitive. */
     Optional<String> text(String name) {
-        return value(name).flatMap(value -> Values.textOf(Entries.NONE.with(name, value), name));
+        Value value = OpaqueValues.entry(block, name);
+        if (value instanceof Value.Nothing) {
+            return Optional.ofNullable(process.get(name))
+                    .or(() -> Optional.ofNullable(dotEnv.get(name)).map(FileVariable::text));
+        }
+        return Optional.of(value instanceof Secret secret ? marks.mark(name, secret) : SensitiveMarks.textOf(value));
     }
 
     /** Returns whether a variable is set only in {@code .env}. */
     public boolean isFromFile(String name) {
-        return block.get(name) instanceof Value.Nothing && !process.containsKey(name) && dotEnv.containsKey(name);
-    }
-
-    /** Returns whether a variable is sensitive. */
-    public boolean isSensitive(String name) {
-        return sensitiveValue(name).isPresent();
-    }
-
-    /**
-     * Returns the value of a variable that is sensitive in the block, or that {@code .env} derives from a sensitive
-     * variable.
-     */
-    Optional<Secret> sensitiveValue(String name) {
-        return value(name).filter(Secret.class::isInstance).map(Secret.class::cast);
+        return OpaqueValues.entry(block, name) instanceof Value.Nothing
+                && !process.containsKey(name)
+                && dotEnv.containsKey(name);
     }
 
     /** Returns the value of a variable, which may be sensitive. */
     public Optional<Value> value(String name) {
-        if (!(block.get(name) instanceof Value.Nothing)) {
-            return Optional.of(block.get(name));
-        }
-        String processValue = process.get(name);
-        return Optional.ofNullable(processValue)
-                .<Value>map(Values::text)
-                .or(() -> Optional.ofNullable(dotEnv.get(name)).map(this::fromFile));
+        Value value = OpaqueValues.entry(block, name);
+        return value instanceof Value.Nothing ? text(name).map(Values::text).map(marks::restore) : Optional.of(value);
     }
 
     /**
-     * Returns the value of a {@code .env} variable. An exact copy of a secret is returned as that secret, so that a
-     * saved plan can recompute it.
+     * Returns the value of a variable as a secret whose source expression can read it again during apply. No part of a
+     * value from {@code .env} is stored, even if the rest is a sensitive variable.
      */
-    private Value fromFile(FileVariable variable) {
-        Value text = Values.text(variable.text());
-        return variable.derivedFrom()
-                .<Value>map(secret -> secret.inner().equals(text) ? secret : new Secret(text, source(variable.name())))
-                .orElse(text);
-    }
-
-    /** Returns the value of a variable as a secret whose source expression can read it again during apply. */
     public Optional<Value> asSecret(String name) {
-        return value(name).map(value -> value instanceof Value.Text ? new Secret(value, source(name)) : value);
+        return value(name)
+                .map(value -> value instanceof Secret secret && !(isFromFile(name) && SensitiveMarks.isJoined(secret))
+                        ? value
+                        : new Secret(Values.revealed(value), source(name)));
     }
 
     /**

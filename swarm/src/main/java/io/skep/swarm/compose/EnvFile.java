@@ -1,13 +1,10 @@
 package io.skep.swarm.compose;
 
-import io.skep.plans.text.value.Value.Secret;
 import io.skep.swarm.compose.Interpolation.InterpolationException;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -17,13 +14,18 @@ import java.util.regex.Pattern;
  * Parses env files: {@code .env} and the files listed in {@code env_file}. Performs no I/O.
  *
  * <p>A line has the form {@code NAME=value}, optionally preceded by {@code export}. Values in single quotes are
- * literal, and all others are interpolated. {@code #} starts a comment. A name without a value inherits its value from
+ * literal except for an escaped quote, and all others are interpolated. {@code #} starts a comment. A name without a value inherits its value from
  * the environment.
  */
 public final class EnvFile {
 
+    private static final String SPACE = "[ \\t\\x0B\\f\\x85\\xA0]";
     private static final Pattern ASSIGNMENT_PREFIX =
-            Pattern.compile("[ \\t]*(?:export[ \\t]+)?([^\\s=:]+)[ \\t]*(?:[=:][ \\t]*)?");
+            Pattern.compile("_*(?:export_+)?([^\\s=:]+)_*(?:[=:]_*)?".replace("_", SPACE));
+
+    /** What Compose accepts after a closing quote: nothing, a comment, or the next variable. */
+    private static final Pattern AFTER_QUOTE =
+            Pattern.compile("(?sU)\\s*(?:#.*|(?:export\\s+)?[\\w.\\[\\]-]+\\s*(?:[=:].*)?)?");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv\"\\\\$]|0[0-3][0-7]{2})");
 
@@ -34,16 +36,14 @@ public final class EnvFile {
      * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads
      *     differently
      * @param inheritedNames the variables whose last definition is a name without a value
-     * @param referencedNames the names that values refer to
-     * @param derivedFromSecrets the variables whose values depend on a sensitive variable, each with a secret that it depends on
+     * @param literalLines the lines with text after a closing quote, whose values are taken literally
      */
     public record Parsed(
             SequencedMap<String, String> variables,
             Set<Integer> unsetLines,
             Set<Integer> interpretedLines,
             Set<String> inheritedNames,
-            Set<String> referencedNames,
-            Map<String, Secret> derivedFromSecrets) {}
+            Set<Integer> literalLines) {}
 
     private static final int MAX_VARIABLES = 100_000;
 
@@ -53,13 +53,8 @@ public final class EnvFile {
     private final Set<Integer> unsetLines = new TreeSet<>();
     private final Set<Integer> interpretedLines = new TreeSet<>();
     private final Set<String> inheritedNames = new TreeSet<>();
-    private final Set<String> referencedNames = new TreeSet<>();
+    private final Set<Integer> literalLines = new TreeSet<>();
     private final Function<String, Optional<String>> earlierVariables;
-    private final Function<String, Optional<Secret>> secrets;
-    private final Map<String, Secret> derivedFromSecrets = new TreeMap<>();
-
-    /** A secret that the value being parsed refers to, if any. */
-    private Optional<Secret> referencedSecret = Optional.empty();
 
     private long expandedLength;
     private int position;
@@ -68,9 +63,8 @@ public final class EnvFile {
     private EnvFile(
             String text,
             Function<String, Optional<String>> environment,
-            Function<String, Optional<String>> earlierVariables,
-            Function<String, Optional<Secret>> secrets) {
-        this.secrets = secrets;
+            Function<String, Optional<String>> earlierVariables) {
+
         this.text = text.replace("\r\n", "\n");
         this.environment = environment;
         this.earlierVariables = earlierVariables;
@@ -81,20 +75,18 @@ public final class EnvFile {
      * value.
      *
      * @param earlierVariables looks up the variables of the preceding env files, which values may refer to
-     * @param secrets looks up the variables in {@code environment} that are sensitive
      */
     static Parsed read(
             String text,
             Function<String, Optional<String>> environment,
-            Function<String, Optional<String>> earlierVariables,
-            Function<String, Optional<Secret>> secrets)
+            Function<String, Optional<String>> earlierVariables)
             throws InterpolationException {
-        return new EnvFile(text, environment, earlierVariables, secrets).parse(false);
+        return new EnvFile(text, environment, earlierVariables).parse(false);
     }
 
     /** Parses an env file with {@code format: raw}, in which everything after the equals sign is literal. */
     static Parsed readRaw(String text, Function<String, Optional<String>> environment) throws InterpolationException {
-        return new EnvFile(text, environment, _ -> Optional.empty(), _ -> Optional.empty()).parse(true);
+        return new EnvFile(text, environment, _ -> Optional.empty()).parse(true);
     }
 
     private Parsed parse(boolean raw) throws InterpolationException {
@@ -123,7 +115,7 @@ public final class EnvFile {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
             }
         }
-        return new Parsed(variables, unsetLines, interpretedLines, inheritedNames, referencedNames, derivedFromSecrets);
+        return new Parsed(variables, unsetLines, interpretedLines, inheritedNames, literalLines);
     }
 
     private void parseRawLine(String line) throws InterpolationException {
@@ -143,16 +135,12 @@ public final class EnvFile {
         environment.apply(name).ifPresent(value -> {
             variables.put(name, value);
             inheritedNames.add(name);
-            derivedFromSecrets.remove(name);
         });
     }
 
     private void set(String name, String value) {
         variables.put(name, value);
         inheritedNames.remove(name);
-        referencedSecret.ifPresentOrElse(
-                secret -> derivedFromSecrets.put(name, secret), () -> derivedFromSecrets.remove(name));
-        referencedSecret = Optional.empty();
     }
 
     private void parseLine(String line, int end) throws InterpolationException {
@@ -170,6 +158,7 @@ public final class EnvFile {
                         + " does not have the form NAME=value. Correct it, or comment it out with #.");
             }
             inherit(name);
+            position = end + 1;
         } else {
             String value = parseValue(end);
             set(name, value);
@@ -177,34 +166,40 @@ public final class EnvFile {
                 interpretedLines.add(lineNumber);
             }
         }
-        position = endOfLine(position) + 1;
     }
 
+    /** Parses a value and moves past it. */
     private String parseValue(int end) throws InterpolationException {
         char first = position < end ? text.charAt(position) : '\n';
         if (first == '\'' || first == '"') {
             int close = findClosingQuote(first);
             String inner = text.substring(position + 1, close);
-            String rest = text.substring(close + 1, endOfLine(close)).strip();
-            if (!rest.isEmpty() && !rest.startsWith("#")) {
+            if (!AFTER_QUOTE.matcher(text).region(close + 1, endOfLine(close)).matches()) {
                 if (close > end) {
                     throw new InterpolationException(
                             "The quoted value that starts on line " + lineNumber + " is followed by more text."
                                     + " Add the missing closing quote, or move the text inside the quotes.");
                 }
-                return text.substring(position, end);
+                literalLines.add(lineNumber);
+                return restOfLine(end);
             }
             position = close + 1;
-            return first == '\'' ? inner : interpolate(unescape(inner));
+            return first == '\'' ? inner.replace("\\'", "'") : interpolate(unescape(inner));
         }
-        String plain = text.substring(position, end);
+        String plain = restOfLine(end);
         int comment = plain.indexOf(" #");
         return interpolate((comment < 0 ? plain : plain.substring(0, comment)).strip());
     }
 
+    private String restOfLine(int end) {
+        String rest = text.substring(position, end);
+        position = end + 1;
+        return rest;
+    }
+
     private int findClosingQuote(char quote) throws InterpolationException {
         for (int index = position + 1; index < text.length(); index++) {
-            if (text.charAt(index) == '\\' && quote == '"') {
+            if (text.charAt(index) == '\\') {
                 index++;
             } else if (text.charAt(index) == quote) {
                 return index;
@@ -214,36 +209,21 @@ public final class EnvFile {
     }
 
     private String interpolate(String plain) throws InterpolationException {
-        Function<String, Optional<String>> lookup = name -> {
-            referencedNames.add(name);
-            referencedSecret = findSecret(name).or(() -> referencedSecret);
-            return environment
-                    .apply(name)
-                    .or(() -> Optional.ofNullable(variables.get(name)))
-                    .or(() -> earlierVariables.apply(name));
-        };
+        Function<String, Optional<String>> lookup = name -> environment
+                .apply(name)
+                .or(() -> Optional.ofNullable(variables.get(name)))
+                .or(() -> earlierVariables.apply(name));
         String value;
         try {
             value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber)).interpolateLeniently(plain);
         } catch (InterpolationException e) {
-            // The error text in ${NAME:?message} is interpolated too, so it may contain a sensitive value.
-            throw new InterpolationException("Line " + lineNumber + ": "
-                    + (referencedSecret.isEmpty()
-                            ? e.detail()
-                            : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."
-                                    + " Check the syntax of its variables, and that the required ones are set."));
+            throw new InterpolationException("Line " + lineNumber + ": " + e.detail());
         }
         expandedLength += value.length();
         if (expandedLength > Interpolation.MAX_TOTAL) {
             throw Interpolation.totalLimitExceeded();
         }
         return value;
-    }
-
-    private Optional<Secret> findSecret(String name) {
-        return environment.apply(name).isPresent()
-                ? secrets.apply(name)
-                : Optional.ofNullable(derivedFromSecrets.get(name));
     }
 
     private static String unescape(String inner) {

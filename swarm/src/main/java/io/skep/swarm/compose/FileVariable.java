@@ -1,7 +1,6 @@
 package io.skep.swarm.compose;
 
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
@@ -14,9 +13,9 @@ import java.util.regex.Pattern;
  *
  * @param path the path of the file, relative to the topology directory
  * @param fileContent the content of the file
- * @param derivedFrom a secret that the value depends on, which makes the value sensitive too
+ * @param text the value, with {@link SensitiveMarks} for the sensitive variables that it refers to
  */
-record FileVariable(String path, String fileContent, String name, String text, Optional<Secret> derivedFrom) {
+record FileVariable(String path, String fileContent, String name, String text) {
 
     /** Patterns for a literal value: single-quoted, double-quoted and unquoted. */
     private static final List<String> LITERAL_PATTERNS =

@@ -80,7 +80,7 @@ public final class ModelInterpolator {
             if (totalLength > Interpolation.MAX_TOTAL) {
                 throw Interpolation.totalLimitExceeded();
             }
-            if (StackDeployInterpolation.interpolate(scalar.text(), this::lookupMasked)
+            if (StackDeployInterpolation.interpolate(scalar.text(), variables::text)
                     .filter(dockerResult -> !dockerResult.equals(expanded))
                     .isPresent()) {
                 differences.warn(
@@ -97,29 +97,11 @@ public final class ModelInterpolator {
     }
 
     private Optional<String> lookup(String name, SourceRange location) {
-        if (variables.isSensitive(name)) {
-            diagnostics.add(sensitiveInterpolationError(name, location));
-            return Optional.of("");
-        }
+
         if (variables.isFromFile(name)) {
             differences.warnDotEnvUsed(name, location);
         }
         return variables.text(name);
-    }
-
-    private Optional<String> lookupMasked(String name) {
-        return variables.isSensitive(name) ? Optional.of("") : variables.text(name);
-    }
-
-    public static Diagnostic sensitiveInterpolationError(String name, SourceRange location) {
-        return Diagnostic.error(
-                        "Sensitive variable in a string",
-                        "The variable " + name
-                                + " is sensitive. A string that interpolates it would appear in plain text in"
-                                + " every plan.",
-                        location)
-                .withHint("Pass it as a secret with \"environment: " + name
-                        + "\", or list it without a value under the service's environment.");
     }
 
     private void warnUnset(String name, SourceRange location) {

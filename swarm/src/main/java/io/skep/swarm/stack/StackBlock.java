@@ -3,6 +3,7 @@ package io.skep.swarm.stack;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -20,6 +21,7 @@ import io.skep.swarm.compose.ComposeVariables;
 import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.FilePaths;
 import io.skep.swarm.compose.Profiles;
+import io.skep.swarm.compose.SensitiveMarks;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.PortsConverter;
@@ -95,7 +97,24 @@ public final class StackBlock implements BlockType {
     }
 
     @Override
+    public boolean consumesSensitive(String attribute) {
+        return attribute.equals("environment") || attribute.equals("wait");
+    }
+
+    @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        SensitiveMarks marks = new SensitiveMarks(true);
+        Diagnostics diagnostics = new Diagnostics();
+        List<Resource> resources = load(block.withDiagnostics(diagnostics), marks);
+        diagnostics.forEach(diagnostic -> block.diagnostics().add(marks.explain(diagnostic)));
+        if (marks.isUsed() && !diagnostics.hasErrors()) {
+            List<Resource> expected = load(block.withDiagnostics(new Diagnostics()), new SensitiveMarks(false));
+            SubstitutionCheck.compare(resources, expected, block, marks);
+        }
+        return block.diagnostics().hasErrors() && marks.isUsed() ? List.of() : resources;
+    }
+
+    private static List<Resource> load(EvaluatedBlock block, SensitiveMarks marks) {
         Entries body = block.body();
         SourceRange composeLocation = block.sourceRanges().getOrDefault("compose", block.range());
         List<String> paths = composePaths(body.get("compose"));
@@ -103,12 +122,15 @@ public final class StackBlock implements BlockType {
             block.diagnostics()
                     .error(
                             "Incorrect value type",
-                            "\"compose\" must be a file path or a list of file paths.",
+                            "\"compose\" must be a file path or a list of file paths"
+                                    + (OpaqueValues.containsSecret(body.get("compose"))
+                                            ? ", and cannot be sensitive."
+                                            : "."),
                             composeLocation);
             return List.of();
         }
-        Entries environment = Values.entriesOf(body, "environment");
-        if (environment.entries().values().stream().anyMatch(OpaqueValues::containsUnknown)) {
+        Value environment = body.get("environment");
+        if (OpaqueValues.containsUnknown(environment)) {
             block.diagnostics()
                     .error(
                             "Value not known until apply",
@@ -120,7 +142,7 @@ public final class StackBlock implements BlockType {
         ComposeReader reader = new ComposeReader(
                 block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
         ComposeVariables variables = reader.withDotEnv(
-                new ComposeVariables(environment, block.files().environment(), Map.of()),
+                new ComposeVariables(environment, block.files().environment(), Map.of(), marks),
                 FilePaths.directoryOf(paths.getFirst()),
                 composeLocation);
         Mapping model = new ComposeNormalizer(block.diagnostics(), reader.differences())
@@ -145,11 +167,7 @@ public final class StackBlock implements BlockType {
                 variables,
                 reader,
                 unsupportedKeys);
-        return new StackConverter(stack, block, FilePaths.directoryOf(paths.getFirst())).convert(waitTimeout(body));
-    }
-
-    private static Optional<String> waitTimeout(Entries body) {
-        return Values.textOf(body, "wait");
+        return new StackConverter(stack, block, FilePaths.directoryOf(paths.getFirst())).convert(body.get("wait"));
     }
 
     private static List<String> composePaths(Value compose) {

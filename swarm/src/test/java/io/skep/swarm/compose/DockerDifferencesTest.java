@@ -120,9 +120,7 @@ class DockerDifferencesTest {
         stack.files.withFile("a.env", "PASS");
         assertThat(stack.webAttribute("env")).contains("PASS").doesNotContain("hunter2");
         stack.files.withFile("a.env", "URL=pg://app:${PASS}@db");
-        assertThat(diagnostics(stack))
-                .contains("Sensitive variable in a string")
-                .doesNotContain("hunter2");
+        assertThat(stack.webAttribute("env")).isEqualTo("{ URL = (sensitive value) }");
     }
 
     @Test

@@ -13,7 +13,6 @@ class EnvFileTest {
         return EnvFile.read(
                         text,
                         name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty(),
-                        _ -> Optional.empty(),
                         _ -> Optional.empty())
                 .variables();
     }
@@ -52,6 +51,36 @@ class EnvFileTest {
                 """))
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("SINGLE", "$PLAIN #1", "DOUBLE", "a\tb \"c\"", "LINES", "one\ntwo", "AFTER", "1"));
+    }
+
+    @Test
+    void a_backslash_escapes_either_quote() throws Interpolation.InterpolationException {
+        assertThat(read("A='it\\'s'\nB='a\\\\'\nC='a\\tb \\\"'\nD=\"a\\\\\"\nE=\"it\\'s \\$A\"\nF=a\\'b\nG='\\'\n\\''"))
+                .containsExactlyInAnyOrderEntriesOf(Map.of(
+                        "A",
+                        "it's",
+                        "B",
+                        "a\\\\",
+                        "C",
+                        "a\\tb \\\"",
+                        "D",
+                        "a\\",
+                        "E",
+                        "it\\'s $A",
+                        "F",
+                        "a\\'b",
+                        "G",
+                        "'\n'"));
+        assertThatThrownBy(() -> read("A='dir\\'\n")).hasMessageContaining("is not closed");
+    }
+
+    @Test
+    void a_comment_or_the_next_variable_may_follow_a_closing_quote() throws Interpolation.InterpolationException {
+        assertThat(read("A='1'# one\nB=\"2\" C='3' AROUND\n"))
+                .containsExactlyInAnyOrderEntriesOf(Map.of("A", "1", "B", "2", "C", "3", "AROUND", "around"));
+        assertThat(EnvFile.read("A=1\nB='it''s'\n", _ -> Optional.empty(), _ -> Optional.empty())
+                        .literalLines())
+                .containsExactly(2);
     }
 
     @Test

@@ -2,100 +2,88 @@ package io.skep.swarm.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Masked;
+import io.skep.plans.text.value.Value.Secret;
+import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A value that {@code .env} derives from a sensitive variable is sensitive too. */
 class SensitiveVariablesTest {
+    private static final String PASSWORD = "hun ter$2";
+    private static final Value MAP =
+            Entries.NONE.with("P", Values.text(PASSWORD)).with("EMPTY", Values.text(""));
 
-    private static final Value SECRET =
-            new Value.Secret(Values.text("hunter2"), new Value.Source("var.password", Entries.NONE));
-
-    private static StackFixture withDotEnv(StackFixture stack, String dotEnv) {
-        stack.files.withFile(".env", dotEnv);
-        return stack.put("environment", Entries.NONE.with("PASS", SECRET));
+    private static StackFixture stack(String keys) {
+        return StackFixture.service(keys).put("environment", new Secret(MAP, new Source("var.m", Entries.NONE)));
     }
 
-    private static Value variableB(StackFixture stack) {
-        return Values.entriesOf(stack.resource("service.shop_web").spec(), "env")
-                .get("B");
-    }
+    @Test
+    void substituted_values_are_secrets_that_apply_can_recompute() {
+        StackFixture stack = stack("""
+                env_file: [a.env, b.env]
+                environment: [P, "URL=pg://${P}@db/$$x", "COPY=${DOT}", "DEFAULT=${UNSET:-<$P>}", "PLAIN=${EMPTY:-none}"]
+                """);
+        stack.files.withFile(".env", "DOT=.$P").withFile("a.env", "A=a$P").withFile("b.env", "B=b$A");
+        Entries env = Values.entriesOf(stack.resource("service.shop_web").spec(), "env");
+        ExpressionResolver resolver =
+                new ExpressionResolver((_, _) -> Optional.empty(), Map.of("m", MAP), Functions.in(Path.of("")));
 
-    private static String diagnostics(StackFixture stack) {
-        stack.resources();
-        return String.join("\n", stack.messages());
+        assertThat(env.get("PLAIN")).isEqualTo(Values.text("none"));
+        assertThat(env.entries()).hasSize(7);
+        Map.of("P", "%", "URL", "pg://%@db/$x", "COPY", ".%", "DEFAULT", "<%>", "A", "a%", "B", "ba%")
+                .forEach((name, form) -> {
+                    Secret secret = (Secret) env.get(name);
+                    assertThat(secret.inner()).isEqualTo(Values.text(form.replace("%", PASSWORD)));
+                    assertThat(Values.revealed(resolver.resolve(new Masked("", secret.source()))))
+                            .isEqualTo(secret.inner());
+                });
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "B=${PASS}",
-                "B=\"$PASS\"",
-                "B=${UNSET:-${PASS}}",
-                "A=$PASS\nB=$A",
-                "B=$PASS\nB=$B",
-                "PASS\nB=$PASS",
-                "A=$PASS\nB=$A\nA=plain"
+                "command: sh -c 'login ${P}'",
+                "command: [login, '${P}']",
+                "labels: [a=$P]",
+                "hostname: h-$P",
+                "healthcheck: { test: 'login $P' }",
+                "logging: { driver: gelf, options: { token: $P } }",
+                "deploy: { placement: { constraints: [node.role==manager, 'node.labels.a==$P'] } }"
             })
-    void a_copy_is_the_same_secret(String dotEnv) {
-        assertThat(variableB(withDotEnv(StackFixture.service("environment: [B]"), dotEnv)))
-                .isEqualTo(SECRET);
-    }
+    void any_value_can_be_sensitive(String keys) {
+        StackFixture stack = stack(keys);
 
-    @Test
-    void a_value_that_contains_a_secret_is_a_secret_and_its_source_shows_no_part_of_it() {
-        StackFixture stack = withDotEnv(StackFixture.service("env_file: a.env"), "A=app:${PASS}\nB=pg://${A}@db");
-        stack.files.withFile("a.env", "B");
-
-        assertThat(variableB(stack))
-                .isEqualTo(new Value.Secret(
-                        Values.text("pg://app:hunter2@db"), new Value.Source("environment(\"B\")", Entries.NONE)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"A=$PASS\nB=plain", "B=$PASS\nB=plain", "A=$PASS\nA=plain\nB=$A", "B=${UNSET:-plain}"})
-    void other_values_stay_plain(String dotEnv) {
-        assertThat(variableB(withDotEnv(StackFixture.service("environment: [B]"), dotEnv)))
-                .isEqualTo(Values.text("plain"));
+        assertThat(stack.resource("service.shop_web").spec().toString())
+                .contains("(sensitive value)")
+                .doesNotContain("ter$2");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "command: run ${B}",
-                "command: run ${UNSET:-${B}}",
-                "env_file: copy.env",
-                "env_file: default.env",
-                "label_file: copy.env",
-                "label_file: name.env"
+                "command: login ${P}",
+                "environment: ['${P}=1']",
+                "labels: [$P]",
+                "ports: ['${P}:80']",
+                "networks: [$P]",
+                "env_file: $P",
+                "cap_add: [$P]",
+                "user: '${UNSET:?$P}'"
             })
-    void a_copy_is_not_expanded_into_text(String keys) {
-        StackFixture stack = withDotEnv(StackFixture.service(keys), "B=${PASS}");
-        stack.files
-                .withFile("copy.env", "C=${B}")
-                .withFile("default.env", "C=${UNSET:-$B}")
-                .withFile("name.env", "B");
+    void a_value_that_would_be_shown_or_interpreted_is_refused(String keys) {
+        StackFixture stack = stack(keys);
 
-        assertThat(diagnostics(stack)).contains("The variable B is sensitive").doesNotContain("hunter2");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"[db/compose.yaml]", "[{path: db/compose.yaml, env_file: db/.env}]"})
-    void variables_of_an_included_file_stay_sensitive(String include) {
-        StackFixture stack = withDotEnv(StackFixture.of("include: " + include), "B=${PASS}");
-        stack.files.withFile("db/.env", "C=${B}").withFile("db/compose.yaml", "services: {db: {image: 'db:${C}'}}");
-
-        assertThat(diagnostics(stack)).contains("The variable C is sensitive").doesNotContain("hunter2");
-    }
-
-    @Test
-    void the_message_of_a_required_variable_does_not_show_a_secret() {
-        StackFixture stack = withDotEnv(StackFixture.service("user: app"), "B=${UNSET:?not ${PASS}}");
-
-        assertThat(diagnostics(stack)).contains(".env: Line 1").doesNotContain("hunter2");
+        assertThat(stack.resources()).isEmpty();
+        assertThat(stack.diagnostics().hasErrors()).isTrue();
+        assertThat(stack.messages().toString()).doesNotContain("ter$2", "\uFDD0");
     }
 }

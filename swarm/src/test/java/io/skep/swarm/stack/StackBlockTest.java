@@ -124,22 +124,6 @@ class StackBlockTest {
     }
 
     @Test
-    void refuses_to_interpolate_a_sensitive_variable() {
-        StackFixture stack = StackFixture.service("environment: { URL: \"http://${P}@x\" }");
-        stack.put(
-                "environment",
-                Entries.NONE.with("P", new Secret(Values.text("hunter2"), new Source("var.p", Entries.NONE))));
-
-        stack.resources();
-
-        assertThat(stack.messages())
-                .singleElement()
-                .asString()
-                .startsWith("compose.yaml:4:25: Sensitive variable in a string;")
-                .doesNotContain("hunter2");
-    }
-
-    @Test
     void block_variables_override_the_environment_which_overrides_dotenv() {
         StackFixture stack = StackFixture.of("services: { web: { image: \"$A-$B-$C\" } }");
         stack.files

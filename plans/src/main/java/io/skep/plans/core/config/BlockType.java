@@ -55,4 +55,12 @@ public interface BlockType {
      * Implementations must be pure.
      */
     List<Resource> resources(EvaluatedBlock block);
+
+    /**
+     * Returns whether a top-level attribute or block may hold sensitive values that no resource receives unchanged. The
+     * block type must then keep whatever it derives from them sensitive. See {@link SensitiveAttributes}.
+     */
+    default boolean consumesSensitive(String attribute) {
+        return false;
+    }
 }

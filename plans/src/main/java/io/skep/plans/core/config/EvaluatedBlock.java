@@ -28,4 +28,9 @@ public record EvaluatedBlock(
         SortedSet<Address> dependencies,
         SourceRange range,
         Diagnostics diagnostics,
-        Beside files) {}
+        Beside files) {
+    /** Returns a copy that reports to other diagnostics. */
+    public EvaluatedBlock withDiagnostics(Diagnostics others) {
+        return new EvaluatedBlock(address, body, sourceRanges, dependencies, range, others, files);
+    }
+}

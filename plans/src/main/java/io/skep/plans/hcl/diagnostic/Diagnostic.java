@@ -3,6 +3,7 @@ package io.skep.plans.hcl.diagnostic;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,17 @@ public record Diagnostic(
     /** Returns a copy with the given hint. */
     public Diagnostic withHint(String hint) {
         return new Diagnostic(severity, summary, detail, subjectOrNull, values, hint);
+    }
+
+    /** Returns a copy with a function applied to every text. */
+    public Diagnostic mapTexts(UnaryOperator<String> mapper) {
+        return new Diagnostic(
+                severity,
+                mapper.apply(summary),
+                mapper.apply(detail),
+                subjectOrNull,
+                values,
+                hintOrNull == null ? null : mapper.apply(hintOrNull));
     }
 
     public Optional<SourceRange> subject() {

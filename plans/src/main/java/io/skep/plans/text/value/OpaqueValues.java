@@ -11,6 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Finds and unwraps the values that operations cannot inspect directly: unknown values and sensitive values. */
 public final class OpaqueValues {
@@ -88,5 +90,37 @@ public final class OpaqueValues {
             case Secret secret -> collectOrigins(secret.inner(), origins);
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Masked _ -> {}
         }
+    }
+
+    /** Returns one entry of a map. If the map is sensitive as a whole, so is the entry. */
+    public static Value entry(Value map, String key) {
+        Value entry = Values.revealed(map) instanceof Entries entries ? entries.get(key) : Value.NOTHING;
+        return map instanceof Secret && !(entry instanceof Value.Nothing)
+                ? new Secret(
+                        entry, new Value.Source("map[" + ValuePrinter.quote(key) + "]", Entries.NONE.with("map", map)))
+                : entry;
+    }
+
+    /** Returns a copy of a list or map with a function applied to each element. Returns any other value unchanged. */
+    public static Value mapElements(Value value, UnaryOperator<Value> mapper) {
+        if (value instanceof Entries(var entries)) {
+            TreeMap<String, Value> mapped = new TreeMap<>(entries);
+            mapped.replaceAll((_, element) -> mapper.apply(element));
+            return new Entries(mapped);
+        }
+        return value instanceof Items(var items)
+                ? new Items(items.stream().map(mapper).toList())
+                : value;
+    }
+
+    /** Returns the parts of a value that are neither lists nor maps. A secret is one part, whatever it contains. */
+    public static Stream<Value> leaves(Value value) {
+        return switch (value) {
+            case Items(var items) -> items.stream().flatMap(OpaqueValues::leaves);
+            case Entries(var entries) -> entries.values().stream().flatMap(OpaqueValues::leaves);
+            case Value.Unique(var members) -> members.stream().map(Value.Text::new);
+            case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Later _, Secret _, Masked _ ->
+                Stream.of(value);
+        };
     }
 }

@@ -26,6 +26,7 @@ final class BlockDraft {
     private final Schema schema;
     private final String path;
     private final SourceRange location;
+    private final StackModel stack;
     private final UnsupportedKeys unsupportedKeys;
     private final Map<String, Value> values = new TreeMap<>();
     private final Map<String, List<BlockDraft>> blocks = new TreeMap<>();
@@ -36,11 +37,12 @@ final class BlockDraft {
      * @param path the Compose path to show in messages, such as {@code services.web}
      * @param location the source location of that path
      */
-    BlockDraft(Schema schema, String path, SourceRange location, UnsupportedKeys unsupportedKeys) {
+    BlockDraft(Schema schema, String path, SourceRange location, StackModel stack) {
         this.schema = schema;
         this.path = path;
         this.location = location;
-        this.unsupportedKeys = unsupportedKeys;
+        this.stack = stack;
+        this.unsupportedKeys = stack.unsupportedKeys();
     }
 
     /** Sets an attribute to the value of a Compose key. */
@@ -50,7 +52,11 @@ final class BlockDraft {
             unsupportedKeys.report(path + "." + key, NOT_SUPPORTED, keyLocation);
         } else {
             AttributeConversion.convert(
-                            value, attribute.get().type(), path + "." + key, keyLocation, unsupportedKeys.diagnostics())
+                            stack.variables().marks().restore(value),
+                            attribute.get().type(),
+                            path + "." + key,
+                            keyLocation,
+                            unsupportedKeys.diagnostics())
                     .ifPresent(converted -> values.put(name, converted));
         }
         return this;
@@ -81,7 +87,7 @@ final class BlockDraft {
         if (!nested.get().repeated() && !drafts.isEmpty()) {
             return Optional.of(drafts.getFirst());
         }
-        BlockDraft draft = new BlockDraft(nested.get().schema(), path + "." + key, keyLocation, unsupportedKeys);
+        BlockDraft draft = new BlockDraft(nested.get().schema(), path + "." + key, keyLocation, stack);
         drafts.add(draft);
         return Optional.of(draft);
     }

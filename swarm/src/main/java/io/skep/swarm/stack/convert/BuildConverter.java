@@ -33,11 +33,7 @@ final class BuildConverter {
     static Entries convert(ComposeService service, Entries stackBody, String defaultContext) {
         Mapping build = service.definition().mapping("build");
         SourceRange location = service.location("build");
-        BlockDraft draft = new BlockDraft(
-                new ImageBlock().schema(),
-                service.path("build"),
-                location,
-                service.stack().unsupportedKeys());
+        BlockDraft draft = new BlockDraft(new ImageBlock().schema(), service.path("build"), location, service.stack());
         draft.put(ImageSchema.CONTEXT, Values.text(build.text("context").orElse(defaultContext)), "context", location);
         ComposeService.copyScalars(build, draft, ImageSchema.DOCKERFILE, ImageSchema.TARGET);
         draft.put(ImageSchema.ARGS, args(service, build.mapping("args")), "args", build.keyRange("args"));

@@ -7,13 +7,11 @@ import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.ComposeReader.EnvFormat;
 import io.skep.swarm.compose.ComposeVariables;
 import io.skep.swarm.compose.DeployDifferences;
-import io.skep.swarm.compose.ModelInterpolator;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -31,6 +29,9 @@ final class EnvironmentConverter {
 
     /** For each variable, the location of the {@code env_file} entry that set it. */
     private final Map<String, SourceRange> envFileLocations = new TreeMap<>();
+
+    /** The variables of the env files so far, as text that later files can interpolate. */
+    private final Map<String, String> envFileTexts = new TreeMap<>();
 
     private EnvironmentConverter(ComposeService service) {
         this.service = service;
@@ -117,11 +118,8 @@ final class EnvironmentConverter {
                         options.text("format").filter("raw"::equals).isPresent() ? EnvFormat.RAW : EnvFormat.SERVICE,
                         options.text("required").filter("false"::equals).isEmpty(),
                         variables,
-                        name -> environment.get(name) instanceof Value.Text(String text)
-                                ? Optional.of(text)
-                                : Optional.empty(),
+                        name -> Optional.ofNullable(envFileTexts.get(name)),
                         location)
-                .filter(parsed -> checkNoneSensitive(service, parsed.referencedNames(), location))
                 .ifPresent(parsed -> parsed.variables().forEach((name, text) -> {
                     warnIfEmpty(name, text, location);
                     Optional<Value> inherited =
@@ -130,17 +128,7 @@ final class EnvironmentConverter {
                     warnIfMergedDifferently(name, Optional.of(value), location);
                     environment.put(name, value);
                     envFileLocations.put(name, location);
+                    envFileTexts.put(name, text);
                 }));
-    }
-
-    /** Reports each sensitive variable that a file would copy into plain text, and returns whether there are none. */
-    static boolean checkNoneSensitive(ComposeService service, Set<String> copied, SourceRange location) {
-        List<String> sensitive =
-                copied.stream().filter(service.stack().variables()::isSensitive).toList();
-        sensitive.forEach(name -> service.stack()
-                .reader()
-                .diagnostics()
-                .add(ModelInterpolator.sensitiveInterpolationError(name, location)));
-        return sensitive.isEmpty();
     }
 }

@@ -45,9 +45,6 @@ final class LabelsConverter {
                             service.stack().variables(),
                             _ -> Optional.empty(),
                             file.range())
-                    .filter(parsed -> EnvironmentConverter.checkNoneSensitive(
-                                    service, parsed.referencedNames(), file.range())
-                            && EnvironmentConverter.checkNoneSensitive(service, parsed.inheritedNames(), file.range()))
                     .map(EnvFile.Parsed::variables)
                     .map(Values::textEntries)
                     .orElse(Entries.NONE));

@@ -2,9 +2,11 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImageBlock;
@@ -46,10 +48,10 @@ public final class StackConverter {
     /**
      * Returns the stack's resources.
      *
-     * @param wait how long apply waits for a rollout that makes no progress; empty to use the default of the {@code
+     * @param wait how long apply waits for a rollout that makes no progress; absent to use the default of the {@code
      *     service} block
      */
-    public List<Resource> convert(Optional<String> wait) {
+    public List<Resource> convert(Value wait) {
         List<Resource> resources = new ArrayList<>();
         usedNetworks().forEach((key, entry) -> convertNetwork(key, entry).ifPresent(resources::add));
         convertContents("secrets", ContentKind.SECRET, resources);
@@ -84,7 +86,7 @@ public final class StackConverter {
             return Optional.empty();
         }
         BlockType block = NetworkType.block();
-        BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.keyRange(), stack.unsupportedKeys());
+        BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.keyRange(), stack);
         NetworkDefinitionConverter.fill("networks." + key, network, draft, stack);
         return Optional.of(toResource(block, stack.address("network", key, network), draft.build(), entry.keyRange()));
     }
@@ -93,8 +95,7 @@ public final class StackConverter {
         stack.model().mapping(section).entries().forEach((key, entry) -> {
             if (entry.value() instanceof Mapping content && !StackNames.isExternal(content)) {
                 BlockType block = ContentType.block(kind);
-                BlockDraft draft =
-                        new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack.unsupportedKeys());
+                BlockDraft draft = new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack);
                 if (new ContentConverter(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
                     resources.add(toResource(
                             block, stack.address(kind.keyword(), key, content), draft.build(), entry.keyRange()));
@@ -103,9 +104,9 @@ public final class StackConverter {
         });
     }
 
-    private List<Resource> convertService(String name, Mapping service, SourceRange location, Optional<String> wait) {
+    private List<Resource> convertService(String name, Mapping service, SourceRange location, Value wait) {
         BlockType block = ServiceType.block();
-        BlockDraft draft = new BlockDraft(block.schema(), "services." + name, location, stack.unsupportedKeys());
+        BlockDraft draft = new BlockDraft(block.schema(), "services." + name, location, stack);
         ComposeService composeService = new ComposeService(name, service, draft, stack);
         ServiceKeys.reportUnsupported(
                 name, isBuilt(service) ? service.without("build") : service, stack.unsupportedKeys());
@@ -123,7 +124,9 @@ public final class StackConverter {
         FileMountsConverter.convert(composeService);
         NetworkAttachmentsConverter.convert(composeService);
         ServiceKeys.warnIfIgnoredByDocker(composeService);
-        wait.ifPresent(text -> draft.put("wait", Values.text(text), "wait", stackBlock.range()));
+        if (!(wait instanceof Value.Nothing)) {
+            draft.put("wait", wait, "wait", stackBlock.range());
+        }
         Optional<Address> image = builtImage(name, service);
         image.ifPresent(address -> draft.put("image", ImageType.nameOf(address), "image", location));
         Resource resource = toResource(block, stack.names().address("service", name), draft.build(), location);
@@ -166,7 +169,7 @@ public final class StackConverter {
                 service.location("build"),
                 stackBlock.diagnostics(),
                 stackBlock.files());
-        return new ImageBlock().resources(evaluated).getFirst();
+        return SensitiveAttributes.resources(new ImageBlock(), evaluated).getFirst();
     }
 
     /** Creates the resource for a block as if the block were written in the topology. */
@@ -179,6 +182,6 @@ public final class StackConverter {
                 location,
                 stackBlock.diagnostics(),
                 stackBlock.files());
-        return block.resources(evaluated).getFirst();
+        return SensitiveAttributes.resources(block, evaluated).getFirst();
     }
 }

@@ -1,11 +1,16 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.types.TypeConstraintParser;
+import io.skep.plans.core.config.types.TypeConversion;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
@@ -18,6 +23,7 @@ import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
+import io.skep.plans.text.value.Values;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -143,12 +149,37 @@ public final class ExpressionResolver {
         Diagnostics diagnostics = new Diagnostics();
         SourceFile sourceFile = new SourceFile("(saved expression)", source.expression());
         Optional<Expression> expression = HclSyntax.parseExpression(sourceFile, diagnostics);
-        Scope scope = Scope.ofValues(resolve(source.captured()).entries());
+        Entries captured = resolve(source.captured());
+        Evaluator evaluator = Evaluator.forReevaluation(functions);
         return expression
-                .flatMap(parsed -> Evaluator.forReevaluation(functions).evaluate(parsed, scope, diagnostics))
+                .flatMap(parsed -> switch (source.expression()) {
+                    case AttributeConversion.CONVERSION ->
+                        AttributeConversion.repeat(captured, parsed.range()).map(value -> new Secret(value, source));
+                    case TypeConversion.CONVERSION ->
+                        convertVariable(captured, evaluator, diagnostics).map(value -> new Secret(value, source));
+                    default -> evaluator.evaluate(parsed, Scope.ofValues(captured.entries()), diagnostics);
+                })
                 .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: "
                         + diagnostics.list().stream()
                                 .map(problem -> problem.summary() + "; " + problem.detail())
                                 .collect(Collectors.joining(" "))));
+    }
+
+    private static Optional<Value> convertVariable(Entries captured, Evaluator evaluator, Diagnostics diagnostics) {
+        SourceFile declaration =
+                new SourceFile("(saved type)", Values.textOf(captured, "type").orElseThrow());
+        TypeConstraintParser parser = new TypeConstraintParser(new EvaluationState(evaluator, diagnostics));
+        try {
+            return HclSyntax.parseExpression(declaration, diagnostics)
+                    .map(type -> TypeConversion.convert(
+                            OpaqueValues.reveal(captured.get("value")),
+                            parser.parse(type),
+                            "value",
+                            type.range(),
+                            true));
+        } catch (EvaluationFailure failure) {
+            failure.diagnostics().forEach(diagnostics::add);
+            return Optional.empty();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.config.eval.DirectivesReader.DirectiveCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.model.Lifecycle;
@@ -135,7 +136,7 @@ final class ResourceAssembly {
                 range,
                 diagnostics,
                 files);
-        List<Resource> produced = block.type().resources(evaluated);
+        List<Resource> produced = SensitiveAttributes.resources(block.type(), evaluated);
         if (produced.isEmpty() && !instance.lifecycle().equals(Lifecycle.NONE)) {
             diagnostics.error(
                     "Lifecycle not supported",

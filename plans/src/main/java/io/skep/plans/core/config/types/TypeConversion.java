@@ -15,15 +15,20 @@ import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
 import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Converts the value of a variable to its declared type. */
 public final class TypeConversion {
+
+    /** The source expression of a secret that its conversion changed. Stored in plans and states. */
+    public static final String CONVERSION = "skep::convert_variable(value, type)";
 
     private final SourceRange range;
 
@@ -53,7 +58,10 @@ public final class TypeConversion {
             return value;
         }
         if (value instanceof Secret secret) {
-            return new Secret(convert(secret.inner(), type, path, range, true), secret.source());
+            Value inner = convert(secret.inner(), type, path, range, true);
+            Entries inputs = Entries.NONE.with("value", secret).with("type", Values.text(sourceText(type)));
+            return new Secret(
+                    inner, inner.equals(secret.inner()) ? secret.source() : new Value.Source(CONVERSION, inputs));
         }
         return switch (type) {
             case TypeConstraint.Plain plain -> convertPrimitive(value, plain, path);
@@ -63,6 +71,29 @@ public final class TypeConversion {
             case TypeConstraint.TupleOf(List<TypeConstraint> elements) -> convertTuple(value, elements, type, path);
             case TypeConstraint.ObjectOf object -> convertObject(value, object, path);
         };
+    }
+
+    /** Returns a type as it is declared, with the types and defaults of an object's attributes. */
+    private static String sourceText(TypeConstraint type) {
+        return switch (type) {
+            case TypeConstraint.Plain plain -> plain.text();
+            case TypeConstraint.ListOf(TypeConstraint element) -> "list(" + sourceText(element) + ")";
+            case TypeConstraint.SetOf(TypeConstraint element) -> "set(" + sourceText(element) + ")";
+            case TypeConstraint.MapOf(TypeConstraint element) -> "map(" + sourceText(element) + ")";
+            case TypeConstraint.TupleOf(var elements) ->
+                elements.stream().map(TypeConversion::sourceText).collect(Collectors.joining(", ", "tuple([", "])"));
+            case TypeConstraint.ObjectOf(var members) ->
+                members.entrySet().stream()
+                        .map(member -> member.getKey() + " = " + sourceText(member.getValue()))
+                        .collect(Collectors.joining(", ", "object({", "})"));
+        };
+    }
+
+    private static String sourceText(TypeConstraint.Member member) {
+        Value defaultValue = member.defaultValue();
+        return defaultValue == null
+                ? sourceText(member.type())
+                : "optional(" + sourceText(member.type()) + ", " + ValuePrinter.print(defaultValue) + ")";
     }
 
     private Value convertPrimitive(Value value, TypeConstraint.Plain type, String path) {

@@ -1,0 +1,116 @@
+package io.skep.swarm.compose;
+
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Secret;
+import io.skep.plans.text.value.Value.Source;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Carries sensitive values through the Compose loader, which works on plain strings. A sensitive variable is
+ * substituted by a mark, so the loader never sees its value and cannot copy or quote it. {@link #restore} turns each
+ * string with marks into a secret. Not thread-safe.
+ */
+public final class SensitiveMarks {
+    /** Unicode reserves these two noncharacters for a program's internal use. */
+    private static final String START = "\uFDD0";
+
+    private static final String END = "\uFDD1";
+    private static final String JOIN = "join(\"\", parts)";
+    private static final Pattern MARK = Pattern.compile(START + "(\\d{1,9})" + END);
+
+    private final List<Variable> variables = new ArrayList<>();
+    private final boolean enabled;
+
+    private record Variable(String name, Secret secret) {}
+
+    /** Creates marks for one load of a stack. If they are not enabled, the loader gets the values themselves. */
+    public SensitiveMarks(boolean enabled) {
+        this.enabled = enabled;
+    }
+
+    /** Returns the text to substitute for a sensitive variable. An empty value stays empty, to select a default. */
+    String mark(String name, Secret secret) {
+        if (!enabled || textOf(secret).isEmpty()) {
+            return textOf(secret);
+        }
+        Variable variable = new Variable(name, secret);
+        if (!variables.contains(variable)) {
+            variables.add(variable);
+        }
+        return START + variables.indexOf(variable) + END;
+    }
+
+    /** Returns whether any sensitive variable was substituted. */
+    public boolean isUsed() {
+        return !variables.isEmpty();
+    }
+
+    /** Returns whether a text contains a mark. */
+    public static boolean isMarked(String text) {
+        return text.contains(START);
+    }
+
+    /** Returns the value with every string that contains marks replaced by a secret that apply can recompute. */
+    public Value restore(Value value) {
+        if (!isUsed()) {
+            return value;
+        }
+        return value instanceof Text(String text) && isMarked(text)
+                ? toSecret(text)
+                : OpaqueValues.mapElements(value, this::restore);
+    }
+
+    private Value toSecret(String text) {
+        List<Value> parts = new ArrayList<>();
+        Matcher mark = MARK.matcher(text);
+        int end = 0;
+        while (mark.find()) {
+            parts.add(Values.text(text.substring(end, mark.start())));
+            parts.add(find(mark.group(1)).<Value>map(Variable::secret).orElse(Values.text(mark.group())));
+            end = mark.end();
+        }
+        parts.add(Values.text(text.substring(end)));
+        parts.removeIf(Values.text("")::equals);
+        return parts.size() == 1
+                ? parts.getFirst()
+                : new Secret(
+                        Values.text(parts.stream().map(SensitiveMarks::textOf).collect(Collectors.joining())),
+                        new Source(JOIN, Entries.NONE.with("parts", new Items(parts))));
+    }
+
+    /** Returns whether a secret was joined from several parts, of which its source stores the plain ones. */
+    static boolean isJoined(Secret secret) {
+        return secret.source().expression().equals(JOIN);
+    }
+
+    /** Returns the diagnostic with the names of variables in place of their marks. */
+    public Diagnostic explain(Diagnostic diagnostic) {
+        Diagnostic named = diagnostic.mapTexts(text -> MARK.matcher(text)
+                .replaceAll(mark -> Matcher.quoteReplacement(
+                        "${" + find(mark.group(1)).map(Variable::name).orElse("") + "}")));
+        return named.equals(diagnostic)
+                ? diagnostic
+                : named.withHint("The variable is sensitive, so skep does not interpret its value."
+                        + " If it is no secret, pass it to the stack with nonsensitive(...).");
+    }
+
+    private Optional<Variable> find(String index) {
+        return variables.stream().skip(Integer.parseInt(index)).findFirst();
+    }
+
+    static String textOf(Value value) {
+        return Conversions.toText(Values.revealed(value)).map(Text::text).orElse("");
+    }
+}
