@@ -1,5 +1,8 @@
 package io.skep.cli;
 
+import io.skep.cli.context.FailurePrinter;
+import java.util.List;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.ControlCharacters;
@@ -21,23 +24,28 @@ import picocli.CommandLine.ParseResult;
  * Converts an exception thrown by a command to an error message and an {@link ExitCode}. No other class maps exceptions
  * to exit codes.
  */
-final class ExceptionHandler implements IExecutionExceptionHandler {
+final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrinter {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parseResult) {
-        PrintWriter err = command.getErr();
-        int exitCode = report(failure, err);
-        boolean impliesNoChange = exitCode == ExitCode.FAILED.number() || exitCode == ExitCode.LOCKED.number();
-        if (!impliesNoChange
-                || !(command.getCommandSpec().root().userObject() instanceof SkepCommand skep)
-                || !skep.hasChanged()) {
-            return exitCode;
-        }
-        err.println(
-                "This run had already made changes, and the state may be missing the last of them. Fix the error, then run `"
-                        + skep.invocation() + " plan` to see what is left to do.");
-        err.flush();
-        return ExitCode.PARTIAL.number();
-    }
+        return command.getCommandSpec().root().userObject() instanceof SkepCommand skep
+? print(failure, skep, command.getErr()) : report(failure, command.getErr());
+}
+
+@Override
+public int print(Exception failure, SkepCommand skep, PrintWriter err) {
+int exitCode = report(failure, err);
+if (exitCode == ExitCode.BUG.number() || failure instanceof InterruptedException) {
+return exitCode;
+}
+skep.advice().add(NextStep.of(failure));
+if (skep.hasChanged() && (exitCode == ExitCode.FAILED.number() || exitCode == ExitCode.LOCKED.number())) {
+err.println("This run had already made changes, and the state may be missing the last of them.");
+skep.advice().add(List.of(NextStep.manual("Fix the error."), NextStep.skep("plan")));
+exitCode = ExitCode.PARTIAL.number();
+}
+skep.advice().print(err);
+return exitCode;
+}
 
     /** Prints a failure and returns its exit code. */
     static int report(Exception failure, PrintWriter err) {

@@ -66,7 +66,7 @@ class SignalsTest {
         waitFor("Stopping.");
         sendSignal("INT");
 
-        assertThat(readRemainingOutput()).contains("To resume, run:");
+        assertThat(readRemainingOutput()).contains("Completed steps are in the state.");
         assertThat(skep.waitFor()).isEqualTo(ExitCode.INTERRUPTED.number());
         start("state", "list");
         assertThat(readRemainingOutput()).isEqualTo("nap.a");

@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
         subcommandsRepeatable = false)
 public final class SkepCommand {
     private final CommandContext context;
-    private volatile boolean changed;
+    private final Advice advice = new Advice(this);
+private volatile boolean changed;
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
@@ -97,7 +98,12 @@ public final class SkepCommand {
         return skep;
     }
 
-    /** Returns the context that the command runs in. */
+    /** Returns the next steps of this command's failures. */
+public Advice advice() {
+return advice;
+}
+
+/** Returns the context that the command runs in. */
     public CommandContext context() {
         return context;
     }

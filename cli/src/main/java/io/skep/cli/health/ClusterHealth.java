@@ -89,7 +89,7 @@ public record ClusterHealth(State state, ReadContext context) {
             return Optional.of(
                     new Finding(true, "reach", name, "the host is in the state, but no longer exists", REPAIR_HINT));
         }
-        if (isCreated(engine) && context.observed(engine) instanceof Observed.Unreachable(String reason)) {
+        if (isCreated(engine) && context.observed(engine) instanceof Observed.Unreachable(String reason, var _)) {
             return Optional.of(new Finding(
                     true,
                     "engine",

@@ -1,5 +1,7 @@
 package io.skep.cli.operation;
 
+import java.util.ArrayList;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
@@ -143,7 +145,10 @@ public final class ApplyWorkflow {
             return ExitCode.SUCCESS;
         }
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
-        session.reporter().hint(incompleteSummary(plan, result, operation, elapsed));
+        session.reporter().hint(incompleteSummary(result, elapsed));
+List<String> resume = new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
+resume.addAll(session.options().arguments(plan.variables().keySet()));
+adviseResuming(session, result, new NextStep.RunSkep(resume));
         return result.interrupted()
                 ? ExitCode.INTERRUPTED
                 : result.commonConvergenceOutcome()
@@ -190,7 +195,16 @@ public final class ApplyWorkflow {
         }
     }
 
-    private String incompleteSummary(Plan plan, ApplyResult result, String operation, String elapsed) {
+    /** Advises what the failed steps need, and then the command that resumes the run. */
+static void adviseResuming(CommandSession session, ApplyResult result, NextStep resume) {
+for (ApplyResult.Failure failure : result.failed()) {
+boolean failsAgain = failure.nextSteps().isEmpty() && failure.convergenceOutcome().isPresent();
+session.skep().advice().add(failsAgain ? List.of(NextStep.manual("Fix the cause shown above.")) : failure.nextSteps());
+}
+session.skep().advice().add(List.of(resume));
+}
+
+private static String incompleteSummary(ApplyResult result, String elapsed) {
         String status = result.interrupted() ? "Stopped" : "Failed";
         String failedConditions = result.failed().stream()
                 .filter(failure -> failure.stepId().endsWith("/conditions"))
@@ -198,11 +212,6 @@ public final class ApplyWorkflow {
                 .collect(Collectors.joining());
         return failedConditions + "\n" + status + " after " + elapsed + ". Steps: "
                 + result.completed().size() + " completed, " + result.failed().size() + " failed, "
-                + result.skipped().size() + " not started.\n"
-                + (result.commonConvergenceOutcome().isPresent()
-                        ? "Completed steps are in the state. Fix the cause shown above, then run:\n  "
-                        : "Completed steps are in the state. To resume, run:\n  ")
-                + session.skep().invocation() + " " + operation + (runPreflight ? "" : " -skip-preflight")
-                + session.options().toArguments(plan.variables().keySet());
+                + result.skipped().size() + " not started.\nCompleted steps are in the state.";
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.cli.operation;
 
+import io.skep.cli.terminal.NextStepFormat;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.report.InterruptHandler;
 import io.skep.cli.report.Signals;
@@ -67,8 +69,8 @@ public final class SwarmOperationRunner {
         Optional<State> state =
                 session.store().load().filter(found -> !found.resources().isEmpty());
         if (state.isEmpty()) {
-            print("The state has no hosts and no swarm. Run `" + session.skep().invocation()
-                    + " apply` to create them.");
+            print("The state has no hosts and no swarm.");
+advise(NextStep.skep("apply"));
         }
         return state;
     }
@@ -90,21 +92,21 @@ public final class SwarmOperationRunner {
      * Executes the steps in order, with the topology's hooks. Returns empty if all succeed. Otherwise returns the exit code and, unless the
      * operation was refused, prints the command that resumes it.
      */
-    public Optional<ExitCode> execute(List<Step> steps, String resumeCommand) throws InterruptedException {
+    public Optional<ExitCode> execute(List<Step> steps, NextStep resume) throws InterruptedException {
         State state = session.store().load().orElseThrow();
         Plan plan = OperationPlan.of(
                 state,
                 DrainOperations.withHooks(steps, Hooks.of(loaded.topology().orElseThrow())));
         session.requireKeys(plan);
-        return execute(plan, UnaryOperator.identity(), resumeCommand);
+        return execute(plan, UnaryOperator.identity(), resume);
     }
 
     /**
-     * Applies a plan. Returns and prints the same as {@link #execute(List, String)}.
+     * Applies a plan. Returns and prints the same as {@link #execute(List, NextStep)}.
      *
      * @param adaptContext adapts the operation's context, for example to use a state other than the topology's
      */
-    public Optional<ExitCode> execute(Plan plan, UnaryOperator<OperationContext> adaptContext, String resumeCommand)
+    public Optional<ExitCode> execute(Plan plan, UnaryOperator<OperationContext> adaptContext, NextStep resume)
             throws InterruptedException {
         StopSignal stop = new StopSignal();
         InterruptHandler interruptHandler =
@@ -121,11 +123,13 @@ public final class SwarmOperationRunner {
         ExitCode exitCode =
                 result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
         if (exitCode == ExitCode.REFUSED) {
+result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
             return Optional.of(exitCode);
         }
         print("\n" + (result.interrupted() ? "Stopped" : "Failed") + ". Steps: "
                 + result.completed().size() + " completed, " + result.failed().size() + " failed, "
-                + result.skipped().size() + " not started. To resume, run:\n  " + resumeCommand);
+                + result.skipped().size() + " not started.");
+ApplyWorkflow.adviseResuming(session, result, resume);
         return Optional.of(result.interrupted() ? ExitCode.INTERRUPTED : exitCode);
     }
 
@@ -153,9 +157,24 @@ public final class SwarmOperationRunner {
     }
 
     /** Reports why the operation was refused, on standard error or in the JSON output. */
-    public void refuse(String reason) {
-        session.reporter().diagnostics(List.of(Diagnostic.error("Refused", reason + ".")), Sources.NONE);
-    }
+    public void refuse(String reason, NextStep... nextSteps) {
+refuse(reason, List.of(nextSteps));
+}
+
+/** Like {@link #refuse(String, NextStep...)}. */
+public void refuse(String reason, List<NextStep> nextSteps) {
+session.reporter().diagnostics(List.of(Diagnostic.error("Refused", reason + ".").with(nextSteps)), Sources.NONE);
+}
+
+/** Adds next steps, which are printed if the command fails. */
+public void advise(NextStep... nextSteps) {
+session.skep().advice().add(List.of(nextSteps));
+}
+
+/** Returns a step as the user would type it. */
+public String commandLine(NextStep step) {
+return NextStepFormat.line(step, session.skep().invocation());
+}
 
     private OperationContext operationContext() {
         return session.operationContext(loaded.resolver(), session.reporter().display());

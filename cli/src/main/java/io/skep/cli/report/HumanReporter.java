@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
@@ -34,9 +35,11 @@ public final class HumanReporter implements Reporter {
     private final ProgressDisplay display;
     private final Ticker ticker;
     private final PrintWriter err;
+private final Advice advice;
 
-    public HumanReporter(CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings) {
-        this.detail = detail;
+    public HumanReporter(CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings, Advice advice) {
+this.advice = advice;
+this.detail = detail;
         this.compactWarnings = compactWarnings;
         this.style = terminal.style();
         this.display = ProgressDisplay.of(terminal, context.out(), context.clock()::now);
@@ -56,7 +59,8 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources, HostMessages hosts) {
-        DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
+        advice.addErrors(diagnostics);
+DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
         for (HostMessages.HostGroup<Diagnostic> group : hosts.groupWarnings(diagnostics)) {
             Diagnostic diagnostic = group.first();
             if (diagnostic.severity() == Severity.ERROR) {
@@ -80,7 +84,7 @@ public final class HumanReporter implements Reporter {
     }
 
     @Override
-    public void failed(RuntimeException failure) {
+    public void failed(Exception failure) {
         display.close();
     }
 

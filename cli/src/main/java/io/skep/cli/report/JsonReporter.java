@@ -1,5 +1,8 @@
 package io.skep.cli.report;
 
+import io.skep.cli.terminal.NextStepFormat;
+import io.skep.plans.failure.NextStep;
+import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
@@ -25,8 +28,10 @@ import java.util.SortedSet;
 public final class JsonReporter implements Reporter {
     private final JsonProgress output;
     private final Ticker ticker;
+private final Advice advice;
 
-    public JsonReporter(CommandContext context) {
+    public JsonReporter(CommandContext context, Advice advice) {
+this.advice = advice;
         this.output = new JsonProgress(context.out(), context.clock()::now);
         output.printVersion(SkepVersion.NUMBER);
         this.ticker = Ticker.start(output, Duration.ofSeconds(1));
@@ -39,13 +44,14 @@ public final class JsonReporter implements Reporter {
 
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources) {
-        diagnostics.forEach(diagnostic -> output.printDiagnostic(diagnostic, sources));
+        advice.addErrors(diagnostics);
+diagnostics.forEach(diagnostic -> output.printDiagnostic(diagnostic, sources));
     }
 
     @Override
-    public void failed(RuntimeException failure) {
+    public void failed(Exception failure) {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        output.printDiagnostic(Diagnostic.error(message, ""), Sources.NONE);
+        output.printDiagnostic(Diagnostic.error(message, "").with(NextStep.of(failure)), Sources.NONE);
     }
 
     @Override
@@ -88,6 +94,10 @@ public final class JsonReporter implements Reporter {
     @Override
     public void close() {
         ticker.close();
+List<NextStep> steps = advice.steps();
+if (!steps.isEmpty()) {
+output.printMessage("Next steps", "next_steps", JsonWriter.object().with("next_steps", NextStepFormat.json(steps)));
+}
         output.close();
     }
 }

@@ -27,7 +27,7 @@ public interface Reporter extends AutoCloseable {
     }
 
     /** Reports the exception that aborted the command. The exception is also printed to standard error. */
-    void failed(RuntimeException failure);
+    void failed(Exception failure);
 
     /**
      * Reports a plan.

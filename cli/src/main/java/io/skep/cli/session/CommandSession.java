@@ -1,5 +1,6 @@
 package io.skep.cli.session;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
@@ -109,22 +110,27 @@ public final class CommandSession implements AutoCloseable {
             OutputOptions outputOptions,
             SessionAction action)
             throws Exception {
-        try (Reporter reporter = outputOptions.json()
-                        ? new JsonReporter(context)
+        int exitCode;
+try (Reporter reporter = outputOptions.json() ? new JsonReporter(context, skep.advice())
                         : new HumanReporter(
                                 context,
                                 context.terminal().apply(outputOptions.noColor()),
                                 outputOptions.planDetail(),
-                                outputOptions.compactWarnings());
+                                outputOptions.compactWarnings(), skep.advice());
                 CommandSession session = new CommandSession(skep, options, reporter)) {
             try {
                 session.prices = options.prices().map(file -> PriceFile.read(skep.directory(), file));
-                return action.run(session).number();
-            } catch (RuntimeException failure) {
-                reporter.failed(failure);
-                throw failure;
-            }
-        }
+                exitCode = action.run(session).number();
+} catch (RuntimeException | RemoteException failure) {
+skep.advice().add(NextStep.of(failure));
+reporter.failed(failure);
+throw failure;
+}
+}
+if (exitCode != ExitCode.SUCCESS.number() && !outputOptions.json()) {
+skep.advice().print(context.err());
+}
+return exitCode;
     }
 
     /** The body of a command that runs in a session. */
@@ -158,7 +164,7 @@ public final class CommandSession implements AutoCloseable {
         reporter.diagnostics(check.diagnostics(), Sources.NONE);
         if (check.hasErrors()) {
             throw new PreflightFailure("This plan would fail, for the reasons above. Nothing was changed."
-                    + " If a check is wrong, run the command again with -skip-preflight.");
+                    , NextStep.manual("Fix the errors. If a check is wrong, add -skip-preflight."));
         }
     }
 

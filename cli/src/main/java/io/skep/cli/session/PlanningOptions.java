@@ -121,6 +121,11 @@ public final class PlanningOptions {
      * @param nonSensitive the variables whose values may be shown; the user must fill in the others
      */
     public String toArguments(Set<String> nonSensitive) {
+return joinQuoted(arguments(nonSensitive));
+}
+
+/** Like {@link #toArguments}, but not quoted or joined. */
+public List<String> arguments(Set<String> nonSensitive) {
         List<String> args = new ArrayList<>();
         targets.forEach(address -> args.add("-target=" + address));
         excludes.forEach(address -> args.add("-exclude=" + address));
@@ -134,7 +139,8 @@ public final class PlanningOptions {
         if (forgetUnreachable) {
             args.add("-forget-unreachable");
         }
-        return joinQuoted(args) + variableArguments(nonSensitive);
+        args.addAll(variables.toArguments(nonSensitive));
+return args;
     }
 
     /** Returns only the variable options as shell arguments, because a saved plan may need them too. */

@@ -1,5 +1,6 @@
 package io.skep.cli.session;
 
+import io.skep.cli.context.FailurePrinter;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.Terminal;
@@ -59,15 +60,9 @@ public final class SessionOptions {
     }
 
     /** Prints a failure, after a prefix, as if it had ended the command. Returns its exit code. */
-    synchronized int report(String prefix, Exception failure) {
+    synchronized int report(String prefix, SkepCommand workspace, Exception failure) {
         CommandLine commandLine = command.commandLine();
         commandLine.getErr().print(prefix);
-        try {
-            return commandLine
-                    .getExecutionExceptionHandler()
-                    .handleExecutionException(failure, commandLine, commandLine.getParseResult());
-        } catch (Exception e) {
-            throw new IllegalStateException("the exception handler failed", e);
-        }
+        return ((FailurePrinter) commandLine.getExecutionExceptionHandler()).print(failure, workspace, commandLine.getErr());
     }
 }

@@ -92,7 +92,7 @@ final class WorkspaceRuns {
         try {
             exitCode = CommandSession.run(skep, options.planning(), options.output(), action);
         } catch (Exception e) {
-            exitCode = options.report("[" + name + "] ", e);
+            exitCode = options.report("[" + name + "] ", skep, e);
         }
         if (skep.hasChanged()) {
             changed.set(true);

@@ -91,9 +91,9 @@ public final class StatusJson {
                         .withIf(certificateExpiry.isPresent(), "certificate_ends", certificateExpiry.orElse(""));
             }
             case Observed.Absent _ -> fields.with("state", "gone");
-            case Observed.Foreign(String reason) ->
+            case Observed.Foreign(String reason, var _) ->
                 fields.with("state", "foreign").with("why", reason);
-            case Observed.Unreachable(String reason) ->
+            case Observed.Unreachable(String reason, var _) ->
                 fields.with("state", "silent").with("why", reason);
         }
         return fields.map();

@@ -156,11 +156,11 @@ public final class StatusView {
                     .isPresent() -> "not created";
             case Observed.Present _ -> "running";
             case Observed.Absent _ -> "missing";
-            case Observed.Foreign(String reason) -> {
+            case Observed.Foreign(String reason, var _) -> {
                 problems.add(address + ": " + reason);
                 yield "foreign";
             }
-            case Observed.Unreachable(String reason) -> {
+            case Observed.Unreachable(String reason, var _) -> {
                 problems.add(address + ": " + reason);
                 yield "unreachable";
             }

@@ -1,5 +1,6 @@
 package io.skep.cli.compatibility;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -103,7 +104,10 @@ class StoredNamesTest {
             List<String> names = new ArrayList<>();
             List<String> nested = new ArrayList<>();
             for (RecordComponent component : plain.getRecordComponents()) {
-                String name = storedName(plain.getDeclaredField(component.getName()), component.getName());
+                if (plain.getDeclaredField(component.getName()).isAnnotationPresent(JsonIgnore.class)) {
+continue;
+}
+String name = storedName(plain.getDeclaredField(component.getName()), component.getName());
                 names.add(name);
                 describe(path + "." + name, component.getGenericType(), nested);
             }

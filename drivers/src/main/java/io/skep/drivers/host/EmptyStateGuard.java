@@ -51,7 +51,7 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
                 .refresh(emptyState, topology.resources(), topology.name())
                 .observed()
                 .forEach((address, observed) -> {
-                    if (observed instanceof Observed.Foreign(String reason)) {
+                    if (observed instanceof Observed.Foreign(String reason, var _)) {
                         warnings.add(Diagnostic.warning(
                                         "Not destroyed", address + " exists, but is not in the state: " + reason + ".")
                                 .withHint("If skep created it and the state was lost, run `" + program

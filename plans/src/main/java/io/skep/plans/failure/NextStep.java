@@ -1,14 +1,44 @@
 package io.skep.plans.failure;
 
+import java.util.stream.Stream;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.util.List;
 
 /**
  * What the user should do about a failure or a problem (guarantee 17). Programs read it as data, and never parse a
  * message. No next step erases the only copy of a swarm or of data.
  */
-public sealed interface NextStep {
+public sealed interface NextStep extends Diagnostic.Extra {
 
-    /** Returns the step that runs skep with these arguments. */
+    /** Returns the steps of a failure. One that has none, because it only adds context, has those of its cause. */
+    static List<NextStep> of(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof Advised advised && !advised.nextSteps().isEmpty()) {
+                return advised.nextSteps();
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns the steps that were attached to a diagnostic with {@link Diagnostic#with}. */
+    static List<NextStep> of(Diagnostic diagnostic) {
+        return diagnostic.extras().stream()
+                .filter(NextStep.class::isInstance)
+                .map(NextStep.class::cast)
+                .toList();
+    }
+
+    /** Returns the step that does what the sentence says. */
+    static NextStep manual(String instruction) {
+        return new Manual(instruction);
+    }
+
+    /** Returns the step that runs a skep command with these arguments. */
+static NextStep skep(String command, List<String> arguments) {
+return new RunSkep(Stream.concat(Stream.of(command.split(" ", -1)), arguments.stream()).toList());
+}
+
+/** Returns the step that runs skep with these arguments. */
     static NextStep skep(String... arguments) {
         return new RunSkep(List.of(arguments));
     }

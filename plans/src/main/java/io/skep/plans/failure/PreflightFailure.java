@@ -1,13 +1,15 @@
 package io.skep.plans.failure;
 
+import java.util.List;
+
 /**
- * Thrown when a preflight check rejects a plan, before anything is changed. The message says which hosts failed, why,
- * and what to do.
+ * Thrown when a preflight check rejects a plan, before anything is changed. The message says which hosts failed, and
+ * why.
  */
-public class PreflightFailure extends RuntimeException {
+public class PreflightFailure extends AdvisedException {
     private static final long serialVersionUID = 1L;
 
-    public PreflightFailure(String message) {
-        super(message);
-    }
+    public PreflightFailure(String message, NextStep... nextSteps) {
+super(message, null, List.of(nextSteps));
+}
 }

@@ -1,5 +1,8 @@
 package io.skep.plans.remote;
 
+import io.skep.plans.failure.Advised;
+import java.util.List;
+import io.skep.plans.failure.NextStep;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  * booting or the connection was lost. It is false for a rejected key, a changed host key or a failed command. {@code
  * open} means that the outcome is unknown: the operation may have completed or may still be running.
  */
-public class RemoteException extends Exception {
+public class RemoteException extends Exception implements Advised {
     private static final long serialVersionUID = 1L;
 
     private final boolean retryable;
     private final boolean open;
+private transient List<NextStep> nextSteps = List.of();
 
     public RemoteException(String message, boolean retryable) {
         this(message, retryable, retryable, null);
@@ -55,4 +59,20 @@ public class RemoteException extends Exception {
     public boolean retryable() {
         return retryable;
     }
+
+/** Sets what the user should do about this failure, and returns this exception. */
+public RemoteException advising(NextStep... steps) {
+return advising(List.of(steps));
+}
+
+/** Like {@link #advising(NextStep...)}. */
+public RemoteException advising(List<NextStep> steps) {
+nextSteps = List.copyOf(steps);
+return this;
+}
+
+@Override
+public List<NextStep> nextSteps() {
+return nextSteps;
+}
 }

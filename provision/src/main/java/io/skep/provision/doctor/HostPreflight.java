@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.apply.PreflightContext;
@@ -102,8 +103,7 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
             throw new PreflightFailure("Preflight checks failed with "
                     + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. "
                     + describeSideEffects(preparedHosts)
-                    + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts."
-                    + " To continue anyway, add -skip-preflight.");
+                    , NextStep.manual("Fix the hosts. `skep doctor` checks all of them. To continue anyway, add -skip-preflight."));
         }
     }
 

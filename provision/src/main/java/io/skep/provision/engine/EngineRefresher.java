@@ -46,8 +46,8 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
         Address address = target.address().as("host");
         return switch (context.observed(address)) {
             case Observed.Absent _ -> new Observed.Absent();
-            case Observed.Unreachable(String reason) -> new Observed.Unreachable(reason);
-            case Observed.Foreign(String reason) ->
+            case Observed.Unreachable unreachable -> unreachable;
+            case Observed.Foreign(String reason, var _) ->
                 new Observed.Unreachable(address + " is not managed by this topology: " + reason);
             case Observed.Present _ -> {
                 String name = Values.textOf(context.outputs(address), "name").orElse(address.label());

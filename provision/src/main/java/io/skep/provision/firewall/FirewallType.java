@@ -59,7 +59,7 @@ public final class FirewallType implements ResourceType {
         return switch (context.observed(host)) {
             case Observed.Absent _ -> new Observed.Absent();
             case Observed.Unreachable unreachable -> unreachable;
-            case Observed.Foreign(String reason) ->
+            case Observed.Foreign(String reason, var _) ->
                 new Observed.Unreachable(host + " is not managed by this topology: " + reason);
             case Observed.Present _ -> {
                 try {

@@ -1,5 +1,6 @@
 package io.skep.cli.command.operate;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -69,7 +70,7 @@ public final class ActivateCommand implements Callable<Integer> {
             }
             Optional<ExitCode> failure = runner.execute(
                     DrainOperations.activateSteps(nodes),
-                    session.skep().invocation() + " activate " + DrainCommand.shellQuote(hosts));
+                    NextStep.skep("activate", hosts));
             if (failure.isEmpty()) {
                 runner.print("\n" + DrainCommand.subjectWithVerb(nodes) + " active again." + driftNote(topology, nodes)
                         + " To redistribute the running tasks, run `"

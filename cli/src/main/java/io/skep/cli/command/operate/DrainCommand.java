@@ -1,5 +1,6 @@
 package io.skep.cli.command.operate;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -90,7 +91,7 @@ public final class DrainCommand implements Callable<Integer> {
             runner.warn(operations.warnings());
             String surgeMode = surge == null ? DrainOperations.surge(configuredSpec(topology, Cluster.ADDRESS)) : surge;
             Optional<ExitCode> failure =
-                    runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), commandLine(session));
+                    runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), resume());
             if (failure.isEmpty()) {
                 runner.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(session, topology, nodes));
             }
@@ -100,9 +101,15 @@ public final class DrainCommand implements Callable<Integer> {
         }
     }
 
-    private String commandLine(CommandSession session) {
-        return session.skep().invocation() + " drain " + shellQuote(hosts) + (surge == null ? "" : " -surge=" + surge)
-                + (force ? " -force" : "");
+    private NextStep resume() {
+List<String> arguments = new ArrayList<>(hosts);
+if (surge != null) {
+arguments.add("-surge=" + surge);
+}
+if (force) {
+arguments.add("-force");
+}
+return NextStep.skep("drain", arguments);
     }
 
     private String nextStepHint(CommandSession session, Topology topology, List<Address> nodes) {

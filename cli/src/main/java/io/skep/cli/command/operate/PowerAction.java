@@ -1,5 +1,6 @@
 package io.skep.cli.command.operate;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
@@ -61,12 +62,13 @@ enum PowerAction {
             return ExitCode.REFUSED;
         }
         runner.warn(planned.warnings());
-        String commandLine = session.skep().invocation() + " " + command + " " + power.toArguments();
+        NextStep resume = NextStep.skep(command, power.arguments());
+String commandLine = runner.commandLine(resume);
         if (!power.isAutoApproved() && !confirm(session, outputOptions, hosts, commandLine + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failure = runner.execute(planned.steps(), commandLine);
+        Optional<ExitCode> failure = runner.execute(planned.steps(), resume);
         if (failure.isEmpty()) {
             runner.print("\n" + DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "."
                     + nextStepHint(session, power));
@@ -109,7 +111,7 @@ enum PowerAction {
         return switch (this) {
             case STOP, KILL, SAVE ->
                 " The next apply will start stopped hosts again. To start them yourself, run: "
-                        + session.skep().invocation() + " start " + power.toArguments();
+                        + session.skep().invocation() + " start " + DrainCommand.shellQuote(power.arguments());
             case START, RESTART -> "";
         };
     }

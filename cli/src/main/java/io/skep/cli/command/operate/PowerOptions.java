@@ -39,7 +39,7 @@ final class PowerOptions {
     }
 
     /** Returns the host selection as command-line arguments, for suggesting a command. */
-    String toArguments() {
-        return all ? "-all" : DrainCommand.shellQuote(hostNames);
+    List<String> arguments() {
+return all ? List.of("-all") : hostNames;
     }
 }

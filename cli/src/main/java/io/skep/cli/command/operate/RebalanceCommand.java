@@ -1,5 +1,6 @@
 package io.skep.cli.command.operate;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
@@ -62,13 +63,13 @@ public final class RebalanceCommand implements Callable<Integer> {
         if (operation.uneven().isEmpty()) {
             return ExitCode.SUCCESS;
         }
-        String commandLine = session.skep().invocation() + " rebalance"
-                + (services.isEmpty() ? "" : " " + DrainCommand.shellQuote(services));
+        NextStep resume = NextStep.skep("rebalance", services);
+String commandLine = runner.commandLine(resume);
         if (!autoApprove && !confirm(session, commandLine + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failure = runner.execute(operation.steps(state.get()), commandLine);
+        Optional<ExitCode> failure = runner.execute(operation.steps(state.get()), resume);
         if (failure.isEmpty()) {
             runner.print("\nRebalanced " + operation.uneven().size()
                     + (operation.uneven().size() == 1 ? " service." : " services."));

@@ -1,5 +1,8 @@
 package io.skep.cli.command.operate;
 
+import java.util.ArrayList;
+import java.util.List;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -76,19 +79,17 @@ public final class SwarmBackupCommand implements Callable<Integer> {
                     runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
             source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
             rejectSimulatedHost(state.get(), source.address().as("host"));
-            String commandLine = commandLine(session);
+            
             Optional<ExitCode> failure = runner.execute(
                     RecoveryOperations.backupSteps(
-                            source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss),
-                    commandLine);
+                            source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss), resume());
             if (failure.isPresent()) {
                 runner.print(leftoverArchiveWarning(source));
                 return failure.get();
             }
-            return downloadBackup(session, runner, source, encryption, commandLine);
+            return downloadBackup(session, runner, source, encryption);
         } catch (RemoteException e) {
-            runner.print("No backup was taken: " + e.getMessage());
-            return ExitCode.FAILED;
+throw new UserError("No backup was taken: " + e.getMessage(), e);
         }
     }
 
@@ -104,9 +105,18 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     }
 
     /** Reconstructs the command line, so that messages can tell the user how to resume. */
-    private String commandLine(CommandSession session) {
-        return session.skep().invocation() + " swarm backup" + (outputFile == null ? "" : " -out=" + outputFile)
-                + (host == null ? "" : " -host='" + host + "'") + (allowQuorumLoss ? " -without-majority" : "");
+    private NextStep resume() {
+List<String> arguments = new ArrayList<>();
+if (outputFile != null) {
+arguments.add("-out=" + outputFile);
+}
+if (host != null) {
+arguments.add("-host=" + host);
+}
+if (allowQuorumLoss) {
+arguments.add("-without-majority");
+}
+return NextStep.skep("swarm backup", arguments);
     }
 
     private static String leftoverArchiveWarning(BackupSource source) {
@@ -119,8 +129,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             CommandSession session,
             SwarmOperationRunner runner,
             BackupSource source,
-            StateEncryption encryption,
-            String commandLine)
+            StateEncryption encryption)
             throws RemoteException, InterruptedException {
         State state = session.store().load().orElseThrow();
         RefreshResult refreshResult = runner.refresh(state);
@@ -137,7 +146,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             runner.print(leftoverArchiveWarning(source));
             throw failure;
         }
-        Optional<ExitCode> failure = runner.execute(RecoveryOperations.backupCleanupSteps(address), commandLine);
+        Optional<ExitCode> failure = runner.execute(RecoveryOperations.backupCleanupSteps(address), resume());
         failure.ifPresent(_ -> runner.print(leftoverArchiveWarning(source)));
         runner.print("\nSaved a backup of swarm " + source.metadata().clusterId() + " (" + bytes / 1024
                 + " kB, encrypted and verified): " + session.skep().displayPath(file));

@@ -1,5 +1,7 @@
 package io.skep.cli.command.operate;
 
+import io.skep.plans.failure.UserError;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.SessionOptions;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Option;
         },
         footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
 public final class SwarmRecoverCommand implements Callable<Integer> {
-    private static final String DISASTER_ARGS = " swarm recover -disaster";
+    private static final NextStep RECOVER = NextStep.skep("swarm", "recover", "-disaster");
 
     @Mixin
     private final SessionOptions options = new SessionOptions();
@@ -72,7 +74,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                             + reached.engine().host() + " became the only manager. These node entries"
                             + " still have to be removed: "
                             + String.join(", ", unfinished.get().staleManagers()) + ".");
-                    yield confirm(runner, state.get(), program)
+                    yield confirm(runner, state.get())
                             ? execute(runner, state.get(), unfinished.get().host(), program)
                             : ExitCode.REFUSED;
                 }
@@ -89,21 +91,20 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                     }
                     SurvivingManagers survivors = SurvivingManagers.compare(refresh.context(), leaderless.get());
                     runner.print(describeRecovery(leaderless.get(), survivors));
-                    yield confirm(runner, state.get(), program)
+                    yield confirm(runner, state.get())
                             ? execute(runner, state.get(), survivors.best(), program)
                             : ExitCode.REFUSED;
                 }
             };
         } catch (RemoteException e) {
-            runner.print(toSentence(String.valueOf(e.getMessage())));
-            return ExitCode.FAILED;
+            throw new UserError(toSentence(String.valueOf(e.getMessage())), e);
         }
     }
 
-    private boolean confirm(SwarmOperationRunner runner, State state, String program) {
-        if (!disaster) {
-            runner.print("Nothing was changed. If the other managers are permanently lost, run `" + program
-                    + DISASTER_ARGS + "`.");
+    private boolean confirm(SwarmOperationRunner runner, State state) {
+if (!disaster) {
+            runner.print("Nothing was changed.");
+runner.advise(NextStep.manual("Make sure that the other managers are permanently lost."), RECOVER);
             return false;
         }
         if (autoApprove) {
@@ -111,7 +112,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         }
         ConfirmationPrompt prompt =
                 ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
-        boolean confirmed = options.output().canPrompt() && prompt.confirm(program + DISASTER_ARGS + " -auto-approve");
+        boolean confirmed = options.output().canPrompt() && prompt.confirm(runner.commandLine(RECOVER) + " -auto-approve");
         if (!confirmed) {
             runner.print("Canceled. Nothing was changed.");
         }
@@ -121,7 +122,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
     private ExitCode execute(SwarmOperationRunner runner, State state, Address host, String program)
             throws InterruptedException {
         List<Step> steps = RecoveryOperations.recoverySteps(state, host, runner.timestamp());
-        Optional<ExitCode> failure = runner.execute(steps, program + DISASTER_ARGS);
+        Optional<ExitCode> failure = runner.execute(steps, RECOVER);
         if (failure.isEmpty()) {
             runner.print("\nThe swarm now runs with one manager. To restore the other managers, run `" + program
                     + " apply`.");

@@ -1,5 +1,7 @@
 package io.skep.cli.command.operate;
 
+import io.skep.plans.failure.UserError;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
@@ -70,7 +72,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             return ExitCode.FAILED;
         }
         backup.metadata().requireRestorable(state.get());
-        String commandLine = session.skep().invocation() + " swarm restore " + file + " -host='" + host + "' -disaster";
+        NextStep resume = NextStep.skep("swarm", "restore", String.valueOf(file), "-host=" + host, "-disaster");
         try {
             RefreshResult refreshResult = runner.refresh(state.get());
             backup.metadata().requireSameSwarm(refreshResult.context());
@@ -81,7 +83,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                     String.valueOf(host),
                     backup.metadata().sha256());
             runner.print(describeRestore(backup.metadata(), destination.host()));
-            if (!confirm(runner, state.get(), commandLine)) {
+            if (!confirm(runner, state.get(), resume)) {
                 return ExitCode.REFUSED;
             }
             if (!destination.unpacked()) {
@@ -93,7 +95,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             }
             List<Step> steps = RecoveryOperations.restoreSteps(
                     state.get(), destination.host(), backup.metadata(), runner.timestamp());
-            Optional<ExitCode> failure = runner.execute(steps, commandLine);
+            Optional<ExitCode> failure = runner.execute(steps, resume);
             if (failure.isEmpty()) {
                 runner.print("\nRestored the swarm from the backup, with one node. Run `"
                         + session.skep().invocation() + " apply` to join the other nodes.");
@@ -103,20 +105,20 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                     + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
             return failure.orElse(ExitCode.SUCCESS);
         } catch (RemoteException e) {
-            runner.print("Nothing was restored: " + e.getMessage());
-            return ExitCode.FAILED;
+            throw new UserError("Nothing was restored: " + e.getMessage(), e);
         }
     }
 
-    private boolean confirm(SwarmOperationRunner runner, State state, String commandLine) {
+    private boolean confirm(SwarmOperationRunner runner, State state, NextStep resume) {
         if (!disaster) {
-            runner.print("\nNothing was done. To restore the swarm, run: " + commandLine);
+            runner.print("\nNothing was done.");
+runner.advise(resume);
             return false;
         }
         ConfirmationPrompt prompt =
                 ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
         boolean confirmed =
-                autoApprove || (options.output().canPrompt() && prompt.confirm(commandLine + " -auto-approve"));
+                autoApprove || (options.output().canPrompt() && prompt.confirm(runner.commandLine(resume) + " -auto-approve"));
         if (!confirmed) {
             runner.print("Nothing was done.");
         }

@@ -1,5 +1,6 @@
 package io.skep.cli.command.state;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.OtherWorkspaces;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
@@ -158,7 +159,8 @@ public final class OrphansCommand implements Callable<Integer> {
             // afterward.
             runner.print(view.warnings().stripTrailing());
         }
-        String commandLine = session.skep().invocation() + " orphans -destroy=" + lineage;
+        NextStep resume = NextStep.skep("orphans", "-destroy=" + lineage);
+String commandLine = runner.commandLine(resume);
         ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
                 session.skep().context(),
                 "\nDestroy "
@@ -169,7 +171,7 @@ public final class OrphansCommand implements Callable<Integer> {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failure = runner.execute(plan.get(), lostStore::applyTo, commandLine);
+        Optional<ExitCode> failure = runner.execute(plan.get(), lostStore::applyTo, resume);
         if (failure.isEmpty()) {
             runner.print("\nDestroyed " + targets.size() + (targets.size() == 1 ? " host." : " hosts."));
         }

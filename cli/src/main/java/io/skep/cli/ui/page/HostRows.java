@@ -124,14 +124,14 @@ final class HostRows {
         return observed(host)
                 .flatMap(observed -> switch (observed) {
                     case Observed.Absent _ -> Optional.of(new Verdict(HostCondition.MISSING));
-                    case Observed.Foreign(String reason) -> Optional.of(new Verdict(HostCondition.FOREIGN, reason));
-                    case Observed.Unreachable(String reason) ->
+                    case Observed.Foreign(String reason, var _) -> Optional.of(new Verdict(HostCondition.FOREIGN, reason));
+                    case Observed.Unreachable(String reason, var _) ->
                         Optional.of(new Verdict(HostCondition.UNREACHABLE, reason));
                     case Observed.Present _ ->
                         observed.isStopped() ? Optional.of(new Verdict(HostCondition.STOPPED)) : Optional.empty();
                 })
                 .or(() -> observed(host.as("engine"))
-                        .flatMap(engine -> engine instanceof Observed.Unreachable(String reason)
+                        .flatMap(engine -> engine instanceof Observed.Unreachable(String reason, var _)
                                 ? Optional.of(new Verdict(HostCondition.UNREACHABLE, reason))
                                 : Optional.of(new Verdict(HostCondition.ENGINE_STOPPED))
                                         .filter(_ -> isNot(engine, "running"))))

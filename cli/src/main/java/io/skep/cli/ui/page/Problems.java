@@ -243,7 +243,7 @@ final class Problems {
     /** Reports resources that another party has replaced, which are neither drift nor a fault of a host. */
     private void checkForeign(HostsReading hosts) {
         hosts.refresh().observed().forEach((address, observed) -> {
-            if (observed instanceof Observed.Foreign(String reason)
+            if (observed instanceof Observed.Foreign(String reason, var _)
                     && !address.kind().equals("host")) {
                 add(Tone.WARNING, address + " is not the object that skep created", reason, "plan", "");
             }
@@ -254,7 +254,7 @@ final class Problems {
     private void checkUnreadable(HostsReading hosts) {
         List<String> reasons = new ArrayList<>();
         hosts.refresh().observed().forEach((address, observed) -> {
-            if (observed instanceof Observed.Unreachable(String reason)) {
+            if (observed instanceof Observed.Unreachable(String reason, var _)) {
                 reasons.add(address + ": " + reason);
             }
         });

@@ -1,5 +1,7 @@
 package io.skep.cli.view.plan;
 
+import io.skep.cli.terminal.NextStepFormat;
+import io.skep.plans.failure.NextStep;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -117,8 +119,11 @@ public final class JsonFragments {
                 .with("severity", diagnostic.severity() == Severity.ERROR ? "error" : "warning")
                 .with("summary", diagnostic.summary())
                 .with("detail", (diagnostic.detail() + " " + diagnostic.hint().orElse("")).strip());
-        diagnostic.subject().ifPresent(range -> {
-            fields.with("range", range(range));
+        List<NextStep> nextSteps = NextStep.of(diagnostic);
+if (!nextSteps.isEmpty()) {
+fields.with("next_steps", NextStepFormat.json(nextSteps));
+}
+diagnostic.subject().ifPresent(range -> { fields.with("range", range(range));
             sources.file(range.file())
                     .ifPresent(source -> fields.with(
                             "snippet",

@@ -1,5 +1,6 @@
 package io.skep.plans.backends.remote;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.ServerLock;
@@ -256,8 +257,7 @@ public final class RemoteBackendAdapter implements Backend {
             closed = true;
             if (!createWithRetries(partName(name, nextPart), content)) {
                 throw new StateLockedException("Another run is writing to " + name + " in " + location()
-                        + ". skep has stopped writing and will start no more steps. Check what that run is doing,"
-                        + " then run `skep plan` again.");
+                        + ". skep has stopped writing and will start no more steps.", NextStep.manual("Check what that run is doing."), NextStep.skep("plan"));
             }
             nextPart++;
             closed = false;

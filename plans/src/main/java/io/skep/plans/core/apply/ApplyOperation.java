@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.format.SecretDigest;
@@ -112,7 +113,7 @@ public final class ApplyOperation {
         return context.store().load().orElseGet(() -> {
             if (plan.serial() > 0) {
                 throw new StalePlanException(
-                        "The plan was created for a state that is not in this directory. Run `skep plan` again.");
+                        "The plan was created for a state that is not in this directory.", NextStep.skep("plan"));
             }
             return context.store().create(plan.topology(), plan.lineage());
         });
@@ -173,7 +174,7 @@ public final class ApplyOperation {
                         entry.step().step().title(),
                         entry.error(),
                         entry.convergenceOutcome(),
-                        entry.shortage()))
+                        entry.shortage(), entry.nextSteps()))
                 .toList());
         List<Diagnostic> warnings = new ArrayList<>();
         if (failures.isEmpty() && result.skipped().isEmpty()) {

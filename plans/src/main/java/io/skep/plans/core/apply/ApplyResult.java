@@ -1,5 +1,7 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.failure.Advised;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.CapacityShortage;
@@ -38,7 +40,8 @@ public record ApplyResult(
             String title,
             String error,
             Optional<String> convergenceOutcome,
-            Optional<CapacityShortage> shortage) {}
+            Optional<CapacityShortage> shortage,
+List<NextStep> nextSteps) implements Advised {}
 
     public ApplyResult {
         completed = List.copyOf(completed);

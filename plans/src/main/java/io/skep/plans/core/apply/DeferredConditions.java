@@ -57,8 +57,7 @@ final class DeferredConditions {
                         address,
                         "Conditions of " + address,
                         "a condition failed (" + condition.location() + "): " + condition.messageText(),
-                        Optional.empty(),
-                        Optional.empty())));
+                        Optional.empty(), Optional.empty(), List.of())));
             }
         });
         return failures;

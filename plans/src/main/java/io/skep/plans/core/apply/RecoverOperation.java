@@ -168,10 +168,10 @@ public final class RecoverOperation {
                     Entries spec = withoutUnknown(view.deferredValues().resolveKnown(desired.spec()));
                     result = result.with(partiallyCreated(address, spec, outputs, desired.dependencies()));
                 }
-                case Observed.Unreachable(String reason) ->
+                case Observed.Unreachable(String reason, var _) ->
                     findings.add(
                             address + " is unreachable, so skep cannot determine whether it exists: " + reason + ".");
-                case Observed.Foreign(String reason) ->
+                case Observed.Foreign(String reason, var _) ->
                     findings.add(address + " exists but is not managed by this state: " + reason + ".");
                 case Observed.Absent _ ->
                     findings.add(address
@@ -187,9 +187,9 @@ public final class RecoverOperation {
         switch (observed) {
             case Observed.Present _ -> {}
             case Observed.Absent _ -> findings.add(address + " is in the state but no longer exists.");
-            case Observed.Unreachable(String reason) ->
+            case Observed.Unreachable(String reason, var _) ->
                 findings.add(address + " is in the state but is unreachable: " + reason + ".");
-            case Observed.Foreign(String reason) ->
+            case Observed.Foreign(String reason, var _) ->
                 findings.add(address + " is in the state, but the existing resource is not managed by this state: "
                         + reason + ".");
         }

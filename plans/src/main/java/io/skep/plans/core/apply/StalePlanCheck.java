@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
@@ -46,11 +47,11 @@ final class StalePlanCheck {
     void checkLineageAndSerial(State state) {
         if (!state.lineage().equals(plan.lineage())) {
             throw new StalePlanException("The plan was created for a different state than the one in this directory."
-                    + " Run `skep plan` in the directory that you want to apply to.");
+                    , NextStep.manual("Change to the directory that you want to apply to."), NextStep.skep("plan"));
         } else if (state.serial() != plan.serial()) {
             throw new StalePlanException("The plan is stale: it was created at state serial " + plan.serial()
                     + ", but another apply has since advanced the serial to " + state.serial()
-                    + ". Run `skep plan` again.");
+                    + ".", NextStep.skep("plan"));
         }
     }
 
@@ -84,7 +85,7 @@ final class StalePlanCheck {
             String suffix = changed.size() > MAX_LISTED ? " and " + (changed.size() - MAX_LISTED) + " more" : "";
             throw new StalePlanException("The plan is stale: "
                     + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix
-                    + " changed after it was created. Nothing was applied. Run `skep plan` again.");
+                    + " changed after it was created. Nothing was applied.", NextStep.skep("plan"));
         }
     }
 
@@ -123,7 +124,7 @@ final class StalePlanCheck {
         for (Resource resource : plan.desired().values()) {
             if (!hasSameSecrets(resource.spec(), deferredValues)) {
                 throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address()
-                        + " changed after the plan was created. Run `skep plan` again.");
+                        + " changed after the plan was created.", NextStep.skep("plan"));
             }
         }
     }

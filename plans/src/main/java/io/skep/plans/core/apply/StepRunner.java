@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
@@ -64,7 +65,8 @@ final class StepRunner {
                 PlannedStep step,
                 String error,
                 Optional<String> convergenceOutcome,
-                Optional<CapacityShortage> shortage)
+                Optional<CapacityShortage> shortage,
+List<NextStep> nextSteps)
                 implements StepOutcome {}
 
         /** The step was interrupted and may or may not have taken effect. */
@@ -227,8 +229,7 @@ final class StepRunner {
                         ? Optional.of(notConverged.outcome())
                         : Optional.empty(),
                 cause instanceof CapacityException outOfCapacity
-                        ? Optional.of(outOfCapacity.shortage())
-                        : Optional.empty());
+                        ? Optional.of(outOfCapacity.shortage()) : Optional.empty(), NextStep.of(cause));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
@@ -46,7 +47,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class ChangePlanner {
-    private final PlanInputs inputs;
+    private static final NextStep FIX_FOREIGN = NextStep.manual("If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores" + " the state. Otherwise, rename it in the topology or remove the existing one.");
+private static final NextStep FIX_CONNECTION = NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
+
+private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes = new TreeMap<>();
     private final Map<Address, Entries> specs = new HashMap<>();
     private final SortedMap<Address, Diagnostic> diagnostics = new TreeMap<>();
@@ -135,17 +139,15 @@ final class ChangePlanner {
                 }
                 yield new Change.Create(address, spec, false);
             }
-            case Observed.Unreachable(String reason) -> planUnreachable(address, spec, reason, resource);
-            case Observed.Foreign(String reason) -> {
+            case Observed.Unreachable unreachable -> planUnreachable(address, spec, unreachable, resource);
+case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
                 diagnostics.put(
                         address,
                         Diagnostic.error(
                                         "Resource already exists",
                                         address + " (" + resource.location()
                                                 + ") already exists and is not managed by this state: " + reason + ".")
-                                .withHint(
-                                        "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to"
-                                                + " restore the state. Otherwise, rename it in the topology or remove the existing one."));
+                                .with(nextSteps.isEmpty() ? List.of(FIX_FOREIGN) : nextSteps));
                 yield new Change.NoOp(address);
             }
         };
@@ -156,8 +158,8 @@ final class ChangePlanner {
         return switch (inputs.observed(address, spec)) {
             case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
             case Observed.Absent _ -> rejectImport(address, id, "there is no such " + address.kind());
-            case Observed.Foreign(String reason) -> rejectImport(address, id, reason);
-            case Observed.Unreachable(String reason) -> rejectImport(address, id, reason);
+            case Observed.Foreign(String reason, var _) -> rejectImport(address, id, reason);
+            case Observed.Unreachable(String reason, var _) -> rejectImport(address, id, reason);
         };
     }
 
@@ -251,7 +253,8 @@ final class ChangePlanner {
         return new Difference("needs", new Text(dependency.toString()), new Text(dependency + " (replaced)"), true);
     }
 
-    private Change planUnreachable(Address address, Entries spec, String reason, Resource resource) {
+    private Change planUnreachable(Address address, Entries spec, Observed.Unreachable unreachable, Resource resource) {
+String reason = unreachable.reason();
         boolean dependencyChanges = resource.dependencies().stream()
                 .anyMatch(dependency -> unrefreshed.contains(dependency)
                         || !(changes.getOrDefault(dependency, new Change.NoOp(dependency)) instanceof Change.NoOp));
@@ -263,11 +266,11 @@ final class ChangePlanner {
         // Its steps wait for the host and fail if it never responds.
         if (!dependencyChanges && status != ResourceStatus.MAKING) {
             if (!dependencyReported) {
-                diagnostics.put(address, unreachableError(address, reason, resource));
+                diagnostics.put(address, unreachableError(address, unreachable, resource));
             } else {
                 diagnostics.put(
                         address,
-                        Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + "."));
+                        Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + ".").with(unreachable.nextSteps()));
             }
             return new Change.NoOp(address);
         }
@@ -275,7 +278,7 @@ final class ChangePlanner {
         if (dependencyRecreated
                 && status != ResourceStatus.MAKING
                 && inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
-            diagnostics.put(address, unreachableError(address, reason, resource));
+            diagnostics.put(address, unreachableError(address, unreachable, resource));
             return new Change.NoOp(address);
         }
         unrefreshed.add(address);
@@ -292,10 +295,9 @@ final class ChangePlanner {
         return new Change.Create(address, spec, inState && !dependencyRecreated);
     }
 
-    private static Diagnostic unreachableError(Address address, String reason, Resource resource) {
-        return Diagnostic.error("Resource is unreachable", address + " (" + resource.location() + "): " + reason + ".")
-                .withHint(
-                        "Fix the connection and run `skep plan` again, or remove the resource from the topology to destroy it.");
+    private static Diagnostic unreachableError(Address address, Observed.Unreachable unreachable, Resource resource) {
+return Diagnostic.error("Resource is unreachable", address + " (" + resource.location() + "): " + unreachable.reason() + ".")
+.with(unreachable.nextSteps().isEmpty() ? List.of(FIX_CONNECTION) : unreachable.nextSteps());
     }
 
     private static Diagnostic notRefreshedWarning(Address address, String reason) {
@@ -320,9 +322,9 @@ final class ChangePlanner {
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, deleteReason);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String cause) ->
+            case Observed.Foreign(String cause, var _) ->
                 new Change.Forget(address, "its name now belongs to another resource: " + cause);
-            case Observed.Unreachable(String cause) ->
+            case Observed.Unreachable(String cause, var _) ->
                 inputs.options().forgetUnreachable()
                         ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause)
                         : new Change.Delete(
@@ -337,7 +339,7 @@ final class ChangePlanner {
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> Change.Delete.ofDeposed(address, values);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String reason) ->
+            case Observed.Foreign(String reason, var _) ->
                 new Change.Forget(address, "its name now belongs to another resource: " + reason);
             case Observed.Unreachable _ -> Change.Delete.ofDeposed(address, stored.spec());
         };

@@ -1,5 +1,6 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.NewerFormatException;
@@ -404,6 +405,6 @@ public class BackendStateStore implements StateStore {
 
     private static StateLockedException concurrentChangeError() {
         return new StateLockedException(
-                "Another process changed the state. Nothing was written. Run `skep plan` again.");
+                "Another process changed the state. Nothing was written.", NextStep.skep("plan"));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.state.LockRecord;
 import io.skep.plans.core.state.StateLock;
@@ -46,7 +47,7 @@ final class HeldLock implements StateLock, LockFence {
                     new StateLockedException("This run lost the lock on the state in " + backend.location()
                             + ": its lease expired and another run took over, or the lock was force-unlocked."
                             + " Nothing more was written, and no more steps will start."
-                            + " Check what the other run is doing, then run `skep plan` again.");
+                            , NextStep.manual("Check what the other run is doing."), NextStep.skep("plan"));
             heartbeatFailure.ifPresent(lost::addSuppressed);
             throw lost;
         }

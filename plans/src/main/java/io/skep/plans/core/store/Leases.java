@@ -1,5 +1,6 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.state.LockRecord;
 import io.skep.plans.failure.StateLockedException;
@@ -71,7 +72,7 @@ public final class Leases {
                 }
                 case Attempt.Busy(Optional<LockHolder> holder) -> {
                     if (!clock.now().isBefore(deadline)) {
-                        throw new StateLockedException(lockedMessage(holder, timeout));
+                        throw locked(holder, timeout);
                     }
                     clock.pause(RETRY_INTERVAL);
                 }
@@ -100,7 +101,7 @@ public final class Leases {
         byte[] record = codec.encodeLock(newRecord("force-unlock", token, token));
         if (!backend.createNonDurable(ObjectName.LOCK.of(token), record)) {
             throw new StateLockedException(
-                    "Another run has just acquired the lock. Nothing was unlocked. Run `skep lock show` for details.");
+                    "Another run has just acquired the lock. Nothing was unlocked.", NextStep.skep("lock", "show"));
         }
         backend.createNonDurable(ObjectName.RELEASED.of(token), new byte[0]);
         return holder;
@@ -241,19 +242,14 @@ public final class Leases {
                 processLockNumber);
     }
 
-    private String lockedMessage(Optional<LockHolder> holder, Duration timeout) {
+    private StateLockedException locked(Optional<LockHolder> holder, Duration timeout) {
         String holderDescription = holder.map(current -> current.record().toString())
                 .orElse("an operation by a process that has not identified itself yet");
         String waited = timeout.isZero() ? "" : " Waited " + timeout.toSeconds() + "s for the lock.";
-        String expiredHint = holder.filter(current -> current.timeSinceHeartbeat(clock.now())
-                                .compareTo(current.record().leaseDuration())
-                        > 0)
-                .map(current -> " The holder has sent no heartbeat for "
-                        + current.timeSinceHeartbeat(clock.now()).toSeconds()
-                        + "s. If it will not resume, stop that process or run `skep force-unlock "
-                        + current.record().id() + "`.")
-                .orElse("");
-        return "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited + expiredHint
-                + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";
+        String message = "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited;
+return holder.filter(current -> current.timeSinceHeartbeat(clock.now()).compareTo(current.record().leaseDuration()) > 0)
+.map(current -> new StateLockedException(message + " The holder has sent no heartbeat for " + current.timeSinceHeartbeat(clock.now()).toSeconds() + "s.",
+NextStep.manual("Make sure that the holder will not resume, or stop its process."), NextStep.skep("force-unlock", current.record().id())))
+.orElseGet(() -> new StateLockedException(message, NextStep.manual("Wait until that operation has finished, or pass -lock-timeout=5m to wait for it.")));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.NewerFormatException;
 import io.skep.plans.core.keys.KeyBundle;
@@ -252,7 +253,7 @@ public final class SharedKeys {
         fence.checkHeld();
         if (!backend.create(ObjectName.KEYS.of(latestVersion + 1), bundle.encrypt(encryption))) {
             throw new StateLockedException(
-                    "Another process changed the keys in " + backend.location() + ". Run `skep plan` again.");
+                    "Another process changed the keys in " + backend.location() + ".", NextStep.skep("plan"));
         }
         latestVersion++;
         backendFiles = bundle.files();

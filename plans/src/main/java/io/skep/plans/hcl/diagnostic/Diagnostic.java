@@ -1,5 +1,7 @@
 package io.skep.plans.hcl.diagnostic;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param subjectOrNull the source range to underline; read it through {@link #subject}
  * @param values the values involved, in the order they occur in the expression
  * @param hintOrNull a suggested fix, such as {@code Did you mean "replicas"?}; read it through {@link #hint}
+ * @param extras data for the program that uses this library; a stored diagnostic does not keep it
  */
 public record Diagnostic(
         Severity severity,
@@ -22,8 +25,9 @@ public record Diagnostic(
         String detail,
         @Nullable SourceRange subjectOrNull,
         List<DiagnosticValue> values,
-        @Nullable String hintOrNull) {
-    private static final int MAX_DETAIL_LENGTH = 4000;
+        @Nullable String hintOrNull,
+@JsonIgnore List<Extra> extras) {
+private static final int MAX_DETAIL_LENGTH = 4000;
     private static final int CHARS_KEPT_AT_EACH_END = 400;
 
     public Diagnostic {
@@ -33,7 +37,26 @@ public record Diagnostic(
                     + detail.substring(detail.length() - CHARS_KEPT_AT_EACH_END);
         }
         values = List.copyOf(values);
-    }
+extras = List.copyOf(extras);
+}
+
+@JsonCreator
+public Diagnostic(Severity severity, String summary, String detail, @Nullable SourceRange subjectOrNull, List<DiagnosticValue> values, @Nullable String hintOrNull) {
+this(severity, summary, detail, subjectOrNull, values, hintOrNull, List.of());
+}
+
+/** Data that a program attaches to a diagnostic, and that this library does not interpret. */
+public interface Extra {}
+
+/** Returns a copy with the given extras. */
+public Diagnostic with(Extra... newExtras) {
+return with(List.of(newExtras));
+}
+
+/** Returns a copy with the given extras. */
+public Diagnostic with(List<? extends Extra> newExtras) {
+return new Diagnostic(severity, summary, detail, subjectOrNull, values, hintOrNull, List.copyOf(newExtras));
+}
 
     /** Creates an error at a source range. */
     public static Diagnostic error(String summary, String detail, SourceRange subject) {
@@ -57,7 +80,7 @@ public record Diagnostic(
 
     /** Returns a copy downgraded to a warning, for callers that can continue despite the problem. */
     public Diagnostic asWarning() {
-        return new Diagnostic(Severity.WARNING, summary, detail, subjectOrNull, values, hintOrNull);
+        return new Diagnostic(Severity.WARNING, summary, detail, subjectOrNull, values, hintOrNull, extras);
     }
 
     /**
@@ -78,12 +101,12 @@ public record Diagnostic(
 
     /** Returns a copy that shows the given values. */
     public Diagnostic withValues(List<DiagnosticValue> newValues) {
-        return new Diagnostic(severity, summary, detail, subjectOrNull, newValues, hintOrNull);
+        return new Diagnostic(severity, summary, detail, subjectOrNull, newValues, hintOrNull, extras);
     }
 
     /** Returns a copy with the given hint. */
     public Diagnostic withHint(String hint) {
-        return new Diagnostic(severity, summary, detail, subjectOrNull, values, hint);
+        return new Diagnostic(severity, summary, detail, subjectOrNull, values, hint, extras);
     }
 
     /** Returns a copy with a function applied to every text. */

@@ -1,0 +1,70 @@
+package io.skep.cli.context;
+
+import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.terminal.NextStepFormat;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.Set;
+
+/** Collects the next steps of a command's failures, so that each is said once, after the last error (guarantee 17). */
+public final class Advice {
+    /** The last step, unless a failure names another command to run. */
+    public static final NextStep TRY_AGAIN = NextStep.manual("Run the command again.");
+
+    /** The step for an error whose message says all there is to say. */
+    public static final NextStep FIX_AND_TRY_AGAIN = NextStep.manual("Fix the error, then run the command again.");
+
+    private static final Set<String> ALWAYS_ADVISED = Set.of("plan", "apply", "destroy", "swarm");
+
+    private final SkepCommand skep;
+    private final SequencedSet<NextStep> steps = new LinkedHashSet<>();
+    private boolean failed;
+
+    Advice(SkepCommand skep) {
+        this.skep = skep;
+    }
+
+    /** Records a failure. A step that several failures share keeps its last place, after what each needs first. */
+    public synchronized void add(List<NextStep> nextSteps) {
+        failed = true;
+        nextSteps.forEach(steps::addLast);
+    }
+
+    /** Records the errors among the diagnostics. */
+    public void addErrors(List<Diagnostic> diagnostics) {
+        diagnostics.stream()
+                .filter(diagnostic -> diagnostic.severity() == Severity.ERROR)
+                .forEach(error -> add(NextStep.of(error)));
+    }
+
+    /** Returns the steps so far. After a failure of plan, apply, destroy or a swarm command, there is at least one. */
+    public synchronized List<NextStep> steps() {
+        if (steps.isEmpty()) {
+            return failed && ALWAYS_ADVISED.contains(skep.commandName().split(" ", -1)[0])
+                    ? List.of(FIX_AND_TRY_AGAIN)
+                    : List.of();
+        }
+        List<NextStep> all = new ArrayList<>(steps);
+        if (!(all.getLast() instanceof NextStep.RunSkep)) {
+            all.add(TRY_AGAIN);
+        }
+        return all;
+    }
+
+    /** Prints the steps, if there are any, and forgets them. */
+    public synchronized void print(PrintWriter err) {
+        List<NextStep> all = steps();
+        if (!all.isEmpty()) {
+            err.println(ControlCharacters.escape(NextStepFormat.block(all, skep.invocation())));
+            err.flush();
+        }
+        steps.clear();
+        failed = false;
+    }
+}

@@ -1,0 +1,46 @@
+package io.skep.cli.terminal;
+
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
+import java.util.List;
+
+/** Renders next steps, as text and as JSON. No other class does. */
+public final class NextStepFormat {
+    private NextStepFormat() {}
+
+    /**
+     * Returns a step as one line.
+     *
+     * @param invocation the command that runs skep in the user's directory and workspace
+     */
+    public static String line(NextStep step, String invocation) {
+        return switch (step) {
+            case NextStep.RunSkep(List<String> arguments) -> invocation + " " + Command.quoteAll(arguments);
+            case NextStep.RunOnHost(String host, String command) -> "On " + host + ", run: " + command;
+            case NextStep.Manual(String instruction) -> instruction.replace("`skep ", "`" + invocation + " ");
+        };
+    }
+
+    /** Returns the steps under a heading, one a line. */
+    public static String block(List<NextStep> steps, String invocation) {
+        StringBuilder text = new StringBuilder(steps.size() == 1 ? "Next step:" : "Next steps, in order:");
+        steps.forEach(step -> text.append("\n  ").append(line(step, invocation)));
+        return text.toString();
+    }
+
+    /** Returns the value of a {@code next_steps} key. */
+    public static List<JsonWriter.Fields> json(List<NextStep> steps) {
+        return steps.stream().map(NextStepFormat::json).toList();
+    }
+
+    private static JsonWriter.Fields json(NextStep step) {
+        return switch (step) {
+            case NextStep.RunSkep(List<String> arguments) ->
+                JsonWriter.object().with("type", "run_skep").with("arguments", arguments);
+            case NextStep.RunOnHost(String host, String command) ->
+                JsonWriter.object().with("type", "run_on_host").with("host", host).with("command", command);
+            case NextStep.Manual(String instruction) ->
+                JsonWriter.object().with("type", "manual").with("instruction", instruction);
+        };
+    }
+}
