@@ -1,13 +1,12 @@
 package io.skep.cli;
 
 import io.skep.cli.context.FailurePrinter;
-import java.util.List;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.StateLockedException;
@@ -15,6 +14,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -28,24 +28,25 @@ final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrint
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parseResult) {
         return command.getCommandSpec().root().userObject() instanceof SkepCommand skep
-? print(failure, skep, command.getErr()) : report(failure, command.getErr());
-}
+                ? print(failure, skep, command.getErr())
+                : report(failure, command.getErr());
+    }
 
-@Override
-public int print(Exception failure, SkepCommand skep, PrintWriter err) {
-int exitCode = report(failure, err);
-if (exitCode == ExitCode.BUG.number() || failure instanceof InterruptedException) {
-return exitCode;
-}
-skep.advice().add(NextStep.of(failure));
-if (skep.hasChanged() && (exitCode == ExitCode.FAILED.number() || exitCode == ExitCode.LOCKED.number())) {
-err.println("This run had already made changes, and the state may be missing the last of them.");
-skep.advice().add(List.of(NextStep.manual("Fix the error."), NextStep.skep("plan")));
-exitCode = ExitCode.PARTIAL.number();
-}
-skep.advice().print(err);
-return exitCode;
-}
+    @Override
+    public int print(Exception failure, SkepCommand skep, PrintWriter err) {
+        int exitCode = report(failure, err);
+        if (exitCode == ExitCode.BUG.number() || failure instanceof InterruptedException) {
+            return exitCode;
+        }
+        skep.advice().add(NextStep.of(failure));
+        if (skep.hasChanged() && (exitCode == ExitCode.FAILED.number() || exitCode == ExitCode.LOCKED.number())) {
+            err.println("This run had already made changes, and the state may be missing the last of them.");
+            skep.advice().add(List.of(NextStep.manual("Fix the error."), NextStep.skep("plan")));
+            exitCode = ExitCode.PARTIAL.number();
+        }
+        skep.advice().print(err);
+        return exitCode;
+    }
 
     /** Prints a failure and returns its exit code. */
     static int report(Exception failure, PrintWriter err) {

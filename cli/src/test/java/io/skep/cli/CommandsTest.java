@@ -200,7 +200,7 @@ class CommandsTest {
                         Failed after 0.0s. Steps: 2 completed, 1 failed, 1 not started.
                         Completed steps are in the state.
                         """);
-assertThat(result.err()).isEqualTo("Next step:\n  skep -chdir=HERE apply\n");
+        assertThat(result.err()).isEqualTo("Next step:\n  skep -chdir=HERE apply\n");
         assertThat(cli.run("apply", "-auto-approve").exit()).isZero();
         assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
     }

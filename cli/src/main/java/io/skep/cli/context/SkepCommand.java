@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 public final class SkepCommand {
     private final CommandContext context;
     private final Advice advice = new Advice(this);
-private volatile boolean changed;
+    private volatile boolean changed;
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
@@ -99,11 +99,11 @@ private volatile boolean changed;
     }
 
     /** Returns the next steps of this command's failures. */
-public Advice advice() {
-return advice;
-}
+    public Advice advice() {
+        return advice;
+    }
 
-/** Returns the context that the command runs in. */
+    /** Returns the context that the command runs in. */
     public CommandContext context() {
         return context;
     }

@@ -1,7 +1,5 @@
 package io.skep.cli.operation;
 
-import java.util.ArrayList;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
@@ -26,6 +24,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.StopSignal;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.TopologySources;
@@ -37,6 +36,7 @@ import io.skep.swarm.node.SwarmPreflight;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -146,9 +146,10 @@ public final class ApplyWorkflow {
         }
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
         session.reporter().hint(incompleteSummary(result, elapsed));
-List<String> resume = new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
-resume.addAll(session.options().arguments(plan.variables().keySet()));
-adviseResuming(session, result, new NextStep.RunSkep(resume));
+        List<String> resume =
+                new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
+        resume.addAll(session.options().arguments(plan.variables().keySet()));
+        adviseResuming(session, result, new NextStep.RunSkep(resume));
         return result.interrupted()
                 ? ExitCode.INTERRUPTED
                 : result.commonConvergenceOutcome()
@@ -196,15 +197,18 @@ adviseResuming(session, result, new NextStep.RunSkep(resume));
     }
 
     /** Advises what the failed steps need, and then the command that resumes the run. */
-static void adviseResuming(CommandSession session, ApplyResult result, NextStep resume) {
-for (ApplyResult.Failure failure : result.failed()) {
-boolean failsAgain = failure.nextSteps().isEmpty() && failure.convergenceOutcome().isPresent();
-session.skep().advice().add(failsAgain ? List.of(NextStep.manual("Fix the cause shown above.")) : failure.nextSteps());
-}
-session.skep().advice().add(List.of(resume));
-}
+    static void adviseResuming(CommandSession session, ApplyResult result, NextStep resume) {
+        for (ApplyResult.Failure failure : result.failed()) {
+            boolean failsAgain = failure.nextSteps().isEmpty()
+                    && failure.convergenceOutcome().isPresent();
+            session.skep()
+                    .advice()
+                    .add(failsAgain ? List.of(NextStep.manual("Fix the cause shown above.")) : failure.nextSteps());
+        }
+        session.skep().advice().add(List.of(resume));
+    }
 
-private static String incompleteSummary(ApplyResult result, String elapsed) {
+    private static String incompleteSummary(ApplyResult result, String elapsed) {
         String status = result.interrupted() ? "Stopped" : "Failed";
         String failedConditions = result.failed().stream()
                 .filter(failure -> failure.stepId().endsWith("/conditions"))

@@ -1,12 +1,11 @@
 package io.skep.cli.operation;
 
-import io.skep.cli.terminal.NextStepFormat;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.report.InterruptHandler;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.terminal.NextStepFormat;
 import io.skep.drivers.host.OrphanStateStore;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.ApplyOperation;
@@ -25,6 +24,7 @@ import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hook.Hooks;
@@ -70,7 +70,7 @@ public final class SwarmOperationRunner {
                 session.store().load().filter(found -> !found.resources().isEmpty());
         if (state.isEmpty()) {
             print("The state has no hosts and no swarm.");
-advise(NextStep.skep("apply"));
+            advise(NextStep.skep("apply"));
         }
         return state;
     }
@@ -123,13 +123,13 @@ advise(NextStep.skep("apply"));
         ExitCode exitCode =
                 result.commonConvergenceOutcome().map(ExitCode::forFailureKind).orElse(ExitCode.PARTIAL);
         if (exitCode == ExitCode.REFUSED) {
-result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
+            result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
             return Optional.of(exitCode);
         }
         print("\n" + (result.interrupted() ? "Stopped" : "Failed") + ". Steps: "
                 + result.completed().size() + " completed, " + result.failed().size() + " failed, "
                 + result.skipped().size() + " not started.");
-ApplyWorkflow.adviseResuming(session, result, resume);
+        ApplyWorkflow.adviseResuming(session, result, resume);
         return Optional.of(result.interrupted() ? ExitCode.INTERRUPTED : exitCode);
     }
 
@@ -158,23 +158,24 @@ ApplyWorkflow.adviseResuming(session, result, resume);
 
     /** Reports why the operation was refused, on standard error or in the JSON output. */
     public void refuse(String reason, NextStep... nextSteps) {
-refuse(reason, List.of(nextSteps));
-}
+        refuse(reason, List.of(nextSteps));
+    }
 
-/** Like {@link #refuse(String, NextStep...)}. */
-public void refuse(String reason, List<NextStep> nextSteps) {
-session.reporter().diagnostics(List.of(Diagnostic.error("Refused", reason + ".").with(nextSteps)), Sources.NONE);
-}
+    /** Like {@link #refuse(String, NextStep...)}. */
+    public void refuse(String reason, List<NextStep> nextSteps) {
+        session.reporter()
+                .diagnostics(List.of(Diagnostic.error("Refused", reason + ".").with(nextSteps)), Sources.NONE);
+    }
 
-/** Adds next steps, which are printed if the command fails. */
-public void advise(NextStep... nextSteps) {
-session.skep().advice().add(List.of(nextSteps));
-}
+    /** Adds next steps, which are printed if the command fails. */
+    public void advise(NextStep... nextSteps) {
+        session.skep().advice().add(List.of(nextSteps));
+    }
 
-/** Returns a step as the user would type it. */
-public String commandLine(NextStep step) {
-return NextStepFormat.line(step, session.skep().invocation());
-}
+    /** Returns a step as the user would type it. */
+    public String commandLine(NextStep step) {
+        return NextStepFormat.line(step, session.skep().invocation());
+    }
 
     private OperationContext operationContext() {
         return session.operationContext(loaded.resolver(), session.reporter().display());

@@ -35,11 +35,12 @@ public final class HumanReporter implements Reporter {
     private final ProgressDisplay display;
     private final Ticker ticker;
     private final PrintWriter err;
-private final Advice advice;
+    private final Advice advice;
 
-    public HumanReporter(CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings, Advice advice) {
-this.advice = advice;
-this.detail = detail;
+    public HumanReporter(
+            CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings, Advice advice) {
+        this.advice = advice;
+        this.detail = detail;
         this.compactWarnings = compactWarnings;
         this.style = terminal.style();
         this.display = ProgressDisplay.of(terminal, context.out(), context.clock()::now);
@@ -60,7 +61,7 @@ this.detail = detail;
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources, HostMessages hosts) {
         advice.addErrors(diagnostics);
-DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
+        DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
         for (HostMessages.HostGroup<Diagnostic> group : hosts.groupWarnings(diagnostics)) {
             Diagnostic diagnostic = group.first();
             if (diagnostic.severity() == Severity.ERROR) {

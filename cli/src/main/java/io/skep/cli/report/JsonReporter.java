@@ -1,11 +1,10 @@
 package io.skep.cli.report;
 
-import io.skep.cli.terminal.NextStepFormat;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.view.plan.CostJson;
 import io.skep.cli.view.plan.CostView;
 import io.skep.cli.view.plan.PlanSummary;
@@ -14,6 +13,7 @@ import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
 import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -28,10 +28,10 @@ import java.util.SortedSet;
 public final class JsonReporter implements Reporter {
     private final JsonProgress output;
     private final Ticker ticker;
-private final Advice advice;
+    private final Advice advice;
 
     public JsonReporter(CommandContext context, Advice advice) {
-this.advice = advice;
+        this.advice = advice;
         this.output = new JsonProgress(context.out(), context.clock()::now);
         output.printVersion(SkepVersion.NUMBER);
         this.ticker = Ticker.start(output, Duration.ofSeconds(1));
@@ -45,7 +45,7 @@ this.advice = advice;
     @Override
     public void diagnostics(List<Diagnostic> diagnostics, Sources sources) {
         advice.addErrors(diagnostics);
-diagnostics.forEach(diagnostic -> output.printDiagnostic(diagnostic, sources));
+        diagnostics.forEach(diagnostic -> output.printDiagnostic(diagnostic, sources));
     }
 
     @Override
@@ -94,10 +94,11 @@ diagnostics.forEach(diagnostic -> output.printDiagnostic(diagnostic, sources));
     @Override
     public void close() {
         ticker.close();
-List<NextStep> steps = advice.steps();
-if (!steps.isEmpty()) {
-output.printMessage("Next steps", "next_steps", JsonWriter.object().with("next_steps", NextStepFormat.json(steps)));
-}
+        List<NextStep> steps = advice.steps();
+        if (!steps.isEmpty()) {
+            output.printMessage(
+                    "Next steps", "next_steps", JsonWriter.object().with("next_steps", NextStepFormat.json(steps)));
+        }
         output.close();
     }
 }

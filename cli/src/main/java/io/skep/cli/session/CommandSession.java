@@ -1,6 +1,5 @@
 package io.skep.cli.session;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.BackendConfig;
@@ -42,6 +41,7 @@ import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.core.workspace.PlanWorkspace;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -111,26 +111,28 @@ public final class CommandSession implements AutoCloseable {
             SessionAction action)
             throws Exception {
         int exitCode;
-try (Reporter reporter = outputOptions.json() ? new JsonReporter(context, skep.advice())
+        try (Reporter reporter = outputOptions.json()
+                        ? new JsonReporter(context, skep.advice())
                         : new HumanReporter(
                                 context,
                                 context.terminal().apply(outputOptions.noColor()),
                                 outputOptions.planDetail(),
-                                outputOptions.compactWarnings(), skep.advice());
+                                outputOptions.compactWarnings(),
+                                skep.advice());
                 CommandSession session = new CommandSession(skep, options, reporter)) {
             try {
                 session.prices = options.prices().map(file -> PriceFile.read(skep.directory(), file));
                 exitCode = action.run(session).number();
-} catch (RuntimeException | RemoteException failure) {
-skep.advice().add(NextStep.of(failure));
-reporter.failed(failure);
-throw failure;
-}
-}
-if (exitCode != ExitCode.SUCCESS.number() && !outputOptions.json()) {
-skep.advice().print(context.err());
-}
-return exitCode;
+            } catch (RuntimeException | RemoteException failure) {
+                skep.advice().add(NextStep.of(failure));
+                reporter.failed(failure);
+                throw failure;
+            }
+        }
+        if (exitCode != ExitCode.SUCCESS.number() && !outputOptions.json()) {
+            skep.advice().print(context.err());
+        }
+        return exitCode;
     }
 
     /** The body of a command that runs in a session. */
@@ -163,8 +165,9 @@ return exitCode;
         check.hostsByAccount().forEach(reporter::account);
         reporter.diagnostics(check.diagnostics(), Sources.NONE);
         if (check.hasErrors()) {
-            throw new PreflightFailure("This plan would fail, for the reasons above. Nothing was changed."
-                    , NextStep.manual("Fix the errors. If a check is wrong, add -skip-preflight."));
+            throw new PreflightFailure(
+                    "This plan would fail, for the reasons above. Nothing was changed.",
+                    NextStep.manual("Fix the errors. If a check is wrong, add -skip-preflight."));
         }
     }
 

@@ -121,11 +121,11 @@ public final class PlanningOptions {
      * @param nonSensitive the variables whose values may be shown; the user must fill in the others
      */
     public String toArguments(Set<String> nonSensitive) {
-return joinQuoted(arguments(nonSensitive));
-}
+        return joinQuoted(arguments(nonSensitive));
+    }
 
-/** Like {@link #toArguments}, but not quoted or joined. */
-public List<String> arguments(Set<String> nonSensitive) {
+    /** Like {@link #toArguments}, but not quoted or joined. */
+    public List<String> arguments(Set<String> nonSensitive) {
         List<String> args = new ArrayList<>();
         targets.forEach(address -> args.add("-target=" + address));
         excludes.forEach(address -> args.add("-exclude=" + address));
@@ -140,7 +140,7 @@ public List<String> arguments(Set<String> nonSensitive) {
             args.add("-forget-unreachable");
         }
         args.addAll(variables.toArguments(nonSensitive));
-return args;
+        return args;
     }
 
     /** Returns only the variable options as shell arguments, because a saved plan may need them too. */

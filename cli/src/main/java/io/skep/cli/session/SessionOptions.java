@@ -1,7 +1,7 @@
 package io.skep.cli.session;
 
-import io.skep.cli.context.FailurePrinter;
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.FailurePrinter;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.core.config.VariableInput;
@@ -63,6 +63,7 @@ public final class SessionOptions {
     synchronized int report(String prefix, SkepCommand workspace, Exception failure) {
         CommandLine commandLine = command.commandLine();
         commandLine.getErr().print(prefix);
-        return ((FailurePrinter) commandLine.getExecutionExceptionHandler()).print(failure, workspace, commandLine.getErr());
+        return ((FailurePrinter) commandLine.getExecutionExceptionHandler())
+                .print(failure, workspace, commandLine.getErr());
     }
 }

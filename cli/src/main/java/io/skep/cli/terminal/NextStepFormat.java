@@ -38,7 +38,10 @@ public final class NextStepFormat {
             case NextStep.RunSkep(List<String> arguments) ->
                 JsonWriter.object().with("type", "run_skep").with("arguments", arguments);
             case NextStep.RunOnHost(String host, String command) ->
-                JsonWriter.object().with("type", "run_on_host").with("host", host).with("command", command);
+                JsonWriter.object()
+                        .with("type", "run_on_host")
+                        .with("host", host)
+                        .with("command", command);
             case NextStep.Manual(String instruction) ->
                 JsonWriter.object().with("type", "manual").with("instruction", instruction);
         };

@@ -1,8 +1,8 @@
 package io.skep.cli.compatibility;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -105,9 +105,9 @@ class StoredNamesTest {
             List<String> nested = new ArrayList<>();
             for (RecordComponent component : plain.getRecordComponents()) {
                 if (plain.getDeclaredField(component.getName()).isAnnotationPresent(JsonIgnore.class)) {
-continue;
-}
-String name = storedName(plain.getDeclaredField(component.getName()), component.getName());
+                    continue;
+                }
+                String name = storedName(plain.getDeclaredField(component.getName()), component.getName());
                 names.add(name);
                 describe(path + "." + name, component.getGenericType(), nested);
             }

@@ -138,7 +138,7 @@ class LostManagersTest {
         }
         clock.pause(Duration.ofSeconds(30));
 
-        assertThat(runExpecting(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", "skep swarm unlock");
+        assertThat(runExpecting(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", " swarm unlock");
         assertThat(runExpecting(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-wrong"));
         assertThat(runExpecting(1, "swarm", "unlock"))

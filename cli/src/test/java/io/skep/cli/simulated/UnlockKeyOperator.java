@@ -30,7 +30,8 @@ public final class UnlockKeyOperator {
 
     /** Does what the given warnings and errors ask for. */
     public void respondTo(List<String> messages) {
-        if (messages.stream().anyMatch(line -> line.contains("run `skep swarm unlock`"))) {
+        if (messages.stream()
+                .anyMatch(line -> line.contains(Autolock.UNLOCK_STEPS.getLast().toString()))) {
             savedKey.ifPresent(key -> lockedSoleManagers().forEach(member -> member.unlock(key)));
         } else if (messages.stream().anyMatch(line -> line.contains(Autolock.KEY_VARIABLE))) {
             world.swarms().stream()

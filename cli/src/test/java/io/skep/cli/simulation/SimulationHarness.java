@@ -31,6 +31,7 @@ import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.remote.RemoteException;
@@ -270,7 +271,7 @@ public final class SimulationHarness implements AutoCloseable {
                     planResult.plan(),
                     planResult.diagnostics().list().stream()
                             .map(each -> each.summary() + ": " + each.detail() + " "
-                                    + each.hint().orElse(""))
+                                    + each.hint().orElse("") + NextStep.of(each))
                             .toList());
         });
     }
@@ -309,8 +310,9 @@ public final class SimulationHarness implements AutoCloseable {
             failure = Optional.of(new ProcessLifetime.Killed());
         }
         killed = life.hasEnded();
-        applyResult.ifPresent(cause -> keeper.respondTo(
-                cause.failed().stream().map(ApplyResult.Failure::error).toList()));
+        applyResult.ifPresent(cause -> keeper.respondTo(cause.failed().stream()
+                .map(step -> step.error() + step.nextSteps())
+                .toList()));
         failure.ifPresent(cause -> messages.add(String.valueOf(cause.getMessage())));
         running = false;
         faults = Fate.KIND;

@@ -1,8 +1,8 @@
 package io.skep.plans.failure;
 
-import java.util.stream.Stream;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the user should do about a failure or a problem (guarantee 17). Programs read it as data, and never parse a
@@ -34,11 +34,12 @@ public sealed interface NextStep extends Diagnostic.Extra {
     }
 
     /** Returns the step that runs a skep command with these arguments. */
-static NextStep skep(String command, List<String> arguments) {
-return new RunSkep(Stream.concat(Stream.of(command.split(" ", -1)), arguments.stream()).toList());
-}
+    static NextStep skep(String command, List<String> arguments) {
+        return new RunSkep(Stream.concat(Stream.of(command.split(" ", -1)), arguments.stream())
+                .toList());
+    }
 
-/** Returns the step that runs skep with these arguments. */
+    /** Returns the step that runs skep with these arguments. */
     static NextStep skep(String... arguments) {
         return new RunSkep(List.of(arguments));
     }

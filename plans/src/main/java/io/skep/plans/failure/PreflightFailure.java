@@ -10,6 +10,6 @@ public class PreflightFailure extends AdvisedException {
     private static final long serialVersionUID = 1L;
 
     public PreflightFailure(String message, NextStep... nextSteps) {
-super(message, null, List.of(nextSteps));
-}
+        super(message, null, List.of(nextSteps));
+    }
 }

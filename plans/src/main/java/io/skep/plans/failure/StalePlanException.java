@@ -7,6 +7,6 @@ public class StalePlanException extends AdvisedException {
     private static final long serialVersionUID = 1L;
 
     public StalePlanException(String message, NextStep... nextSteps) {
-super(message, null, List.of(nextSteps));
-}
+        super(message, null, List.of(nextSteps));
+    }
 }

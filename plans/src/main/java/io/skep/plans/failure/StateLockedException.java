@@ -7,6 +7,6 @@ public class StateLockedException extends AdvisedException {
     private static final long serialVersionUID = 1L;
 
     public StateLockedException(String message, NextStep... nextSteps) {
-super(message, null, List.of(nextSteps));
-}
+        super(message, null, List.of(nextSteps));
+    }
 }

@@ -10,18 +10,18 @@ public class UserError extends AdvisedException {
     private static final long serialVersionUID = 1L;
 
     public UserError(String message) {
-super(message, null, List.of());
-}
+        super(message, null, List.of());
+    }
 
-public UserError(String message, NextStep... nextSteps) {
-super(message, null, List.of(nextSteps));
-}
+    public UserError(String message, NextStep... nextSteps) {
+        super(message, null, List.of(nextSteps));
+    }
 
     public UserError(String message, List<NextStep> nextSteps) {
-super(message, null, nextSteps);
-}
+        super(message, null, nextSteps);
+    }
 
-public UserError(String message, Throwable cause, NextStep... nextSteps) {
-super(message, cause, List.of(nextSteps));
-}
+    public UserError(String message, Throwable cause, NextStep... nextSteps) {
+        super(message, cause, List.of(nextSteps));
+    }
 }

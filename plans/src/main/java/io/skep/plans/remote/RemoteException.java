@@ -1,8 +1,8 @@
 package io.skep.plans.remote;
 
 import io.skep.plans.failure.Advised;
-import java.util.List;
 import io.skep.plans.failure.NextStep;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ public class RemoteException extends Exception implements Advised {
 
     private final boolean retryable;
     private final boolean open;
-private transient List<NextStep> nextSteps = List.of();
+    private transient List<NextStep> nextSteps = List.of();
 
     public RemoteException(String message, boolean retryable) {
         this(message, retryable, retryable, null);
@@ -60,19 +60,19 @@ private transient List<NextStep> nextSteps = List.of();
         return retryable;
     }
 
-/** Sets what the user should do about this failure, and returns this exception. */
-public RemoteException advising(NextStep... steps) {
-return advising(List.of(steps));
-}
+    /** Sets what the user should do about this failure, and returns this exception. */
+    public RemoteException advising(NextStep... steps) {
+        return advising(List.of(steps));
+    }
 
-/** Like {@link #advising(NextStep...)}. */
-public RemoteException advising(List<NextStep> steps) {
-nextSteps = List.copyOf(steps);
-return this;
-}
+    /** Like {@link #advising(NextStep...)}. */
+    public RemoteException advising(List<NextStep> steps) {
+        nextSteps = List.copyOf(steps);
+        return this;
+    }
 
-@Override
-public List<NextStep> nextSteps() {
-return nextSteps;
-}
+    @Override
+    public List<NextStep> nextSteps() {
+        return nextSteps;
+    }
 }

@@ -1,10 +1,10 @@
 package io.skep.plans.resource;
 
 import io.skep.plans.failure.Advised;
-import java.util.List;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 
 /** The result of reading one resource: present, absent, unreachable or foreign. */
 public sealed interface Observed {
@@ -48,26 +48,26 @@ public sealed interface Observed {
      * The resource's state is unknown because its host cannot be reached. {@code reason} names the host and the cause.
      */
     record Unreachable(String reason, List<NextStep> nextSteps) implements Observed, Advised {
-public Unreachable {
-nextSteps = List.copyOf(nextSteps);
-}
+        public Unreachable {
+            nextSteps = List.copyOf(nextSteps);
+        }
 
-public Unreachable(String reason, NextStep... nextSteps) {
-this(reason, List.of(nextSteps));
-}
-}
+        public Unreachable(String reason, NextStep... nextSteps) {
+            this(reason, List.of(nextSteps));
+        }
+    }
 
     /**
      * An object with the resource's name exists, but skep neither created nor imported it. {@code reason} says who
      * appears to own it.
      */
     record Foreign(String reason, List<NextStep> nextSteps) implements Observed, Advised {
-public Foreign {
-nextSteps = List.copyOf(nextSteps);
-}
+        public Foreign {
+            nextSteps = List.copyOf(nextSteps);
+        }
 
-public Foreign(String reason, NextStep... nextSteps) {
-this(reason, List.of(nextSteps));
-}
-}
+        public Foreign(String reason, NextStep... nextSteps) {
+            this(reason, List.of(nextSteps));
+        }
+    }
 }

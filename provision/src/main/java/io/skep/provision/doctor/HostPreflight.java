@@ -1,12 +1,12 @@
 package io.skep.provision.doctor;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.apply.PreflightContext;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.resource.Address;
 import io.skep.provision.engine.preflight.EnginePreflight;
@@ -100,10 +100,12 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
             reporter.report(sorted);
         }
         if (!errors.isEmpty()) {
-            throw new PreflightFailure("Preflight checks failed with "
-                    + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. "
-                    + describeSideEffects(preparedHosts)
-                    , NextStep.manual("Fix the hosts. `skep doctor` checks all of them. To continue anyway, add -skip-preflight."));
+            throw new PreflightFailure(
+                    "Preflight checks failed with "
+                            + (errors.size() == 1 ? "the error" : "the " + errors.size() + " errors") + " above. "
+                            + describeSideEffects(preparedHosts),
+                    NextStep.manual(
+                            "Fix the hosts. `skep doctor` checks all of them. To continue anyway, add -skip-preflight."));
         }
     }
 

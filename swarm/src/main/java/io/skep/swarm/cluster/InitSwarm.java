@@ -53,7 +53,7 @@ public record InitSwarm(
             engine.post(ApiPath.to("/swarm/init"), SwarmDocument.initRequest(desired, addresses, context.ownership()));
             context.progress("The swarm advertises " + addresses.advertise());
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
-            throw new RemoteException(Autolock.lockedMessage(host), false);
+            throw new RemoteException(Autolock.lockedMessage(host), false).advising(Autolock.UNLOCK_STEPS);
         } else if (!before.isManager() && !before.state().equals(Membership.PENDING)) {
             throw alreadyInSwarmError("is already in a swarm (" + before.state() + ") " + before.error());
         }

@@ -90,7 +90,7 @@ public final class SwarmType implements ResourceType {
         if (Cluster.id(context).isEmpty()) {
             return discover(context, target);
         }
-        return switch (Managers.find(context)) {
+        return switch (Managers.findForRefresh(context)) {
             case Managers.SearchResult.Reached reached -> {
                 Observed observed = observe(context, target, reached.host(), reached.membership());
                 yield isAbandoned(context, target, reached.host())
@@ -99,7 +99,7 @@ public final class SwarmType implements ResourceType {
                         : observed;
             }
             case Managers.SearchResult.NoSwarm() -> new Observed.Absent();
-            case Managers.SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
+            case Managers.SearchResult.Unavailable unavailable -> unavailable.observed();
         };
     }
 

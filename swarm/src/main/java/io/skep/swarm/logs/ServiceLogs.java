@@ -103,7 +103,7 @@ public final class ServiceLogs {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() ->
                 throw new UserError("Cannot read service logs because the swarm does not exist.");
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
     }

@@ -45,7 +45,7 @@ public final class AdoptionCheck {
             throws InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> new Observed.Absent();
-            case Managers.SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
+            case Managers.SearchResult.Unavailable unavailable -> unavailable.observed();
             case Managers.SearchResult.Reached reached -> {
                 String name = ObjectNames.dockerName(target.address());
                 try {

@@ -2,12 +2,14 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,11 @@ public final class Autolock {
 
     /** The environment variable in which the user supplies a saved copy of the unlock key. */
     public static final String KEY_VARIABLE = "SKEP_UNLOCK_KEY";
+
+    /** What the user does about locked managers that no other manager can unlock. */
+    public static final List<NextStep> UNLOCK_STEPS = List.of(
+            NextStep.manual("Set " + KEY_VARIABLE + " to the key that `docker swarm unlock-key` printed."),
+            NextStep.skep("swarm", "unlock"));
 
     private Autolock() {}
 
@@ -67,7 +74,6 @@ public final class Autolock {
 
     /** Returns the message for a locked manager that no other manager can unlock, without a final period. */
     public static String lockedMessage(Address host) {
-        return host.label() + " is locked. Set " + KEY_VARIABLE
-                + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
+        return host.label() + " is locked";
     }
 }

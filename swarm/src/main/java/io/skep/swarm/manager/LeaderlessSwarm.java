@@ -1,5 +1,6 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
 import java.util.Collections;
 import java.util.List;
@@ -36,19 +37,30 @@ public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, 
         return responding.size() < quorumSize();
     }
 
-    /** Describes the problem and what to do next, starting in lowercase and without a final period. */
+    /** Describes the problem, starting in lowercase and without a final period. */
     public String describe() {
         String respondingNames = names(responding);
         if (!hasLostQuorum()) {
             return "the swarm currently has no leader, although " + responding.size() + " of its " + managerCount()
                     + " managers respond (" + respondingNames
-                    + "). An election may be in progress, so try again. If the problem"
-                    + " persists, check that the managers can reach each other on port 2377";
+                    + ")";
         }
         return "the swarm has lost quorum: only " + responding.size() + " of its " + managerCount() + " managers"
                 + (responding.size() == 1 ? " responds (" : " respond (") + respondingNames + "), but " + quorumSize()
                 + " are needed to change anything (" + String.join("; ", List.copyOf(unavailable.values()))
-                + "). Bring another manager back online. If they are permanently lost, run: skep swarm recover";
+                + ")";
+    }
+
+    /** Returns what to do about the missing leader. */
+    public List<NextStep> nextSteps() {
+        return hasLostQuorum()
+                ? List.of(
+                        NextStep.manual(
+                                "Bring another manager back online. Continue only if the others are permanently lost."),
+                        NextStep.skep("swarm", "recover"))
+                : List.of(NextStep.manual(
+                        "Wait, because an election may be in progress. If the problem persists, check that the managers"
+                                + " can reach each other on port 2377."));
     }
 
     private static String names(SortedSet<Address> hosts) {

@@ -2,6 +2,7 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -14,15 +15,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Sends requests to the swarm through whichever known manager responds. */
 public final class Managers {
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(90);
+    private static final NextStep BRING_BACK =
+            NextStep.manual("Bring the managers back online. If all of them are permanently lost, restore a backup with"
+                    + " `skep swarm restore`.");
 
     private Managers() {}
 
@@ -42,7 +48,19 @@ public final class Managers {
          * No manager can serve requests, and the swarm may still exist. {@code leaderless} is present if managers
          * respond but have no leader.
          */
-        record Unavailable(String reason, Optional<LeaderlessSwarm> leaderless) implements SearchResult {}
+        record Unavailable(String reason, Optional<LeaderlessSwarm> leaderless, List<NextStep> nextSteps)
+                implements SearchResult {
+
+            /** Returns this as the result of reading a resource in the swarm. */
+            public Observed.Unreachable observed() {
+                return new Observed.Unreachable(reason, nextSteps);
+            }
+
+            /** Returns this as a retryable error. */
+            public RemoteException error() {
+                return new RemoteException(reason, true).advising(nextSteps);
+            }
+        }
     }
 
     /**
@@ -50,6 +68,9 @@ public final class Managers {
      * searches still find it after its predecessor has been refreshed and before its own node is.
      */
     private record Successor(Address host) {}
+
+    /** A search that failed, and what was known of the managers' hosts at the time. */
+    private record FailedSearch(Map<Address, List<Object>> hosts, SearchResult.Unavailable result) {}
 
     /** An operation performed through a manager. It must be safe to repeat through another manager. */
     public interface ManagerOperation<T> {
@@ -82,9 +103,9 @@ public final class Managers {
                 context.cache().invalidate(cached.get());
             }
         }
-        return switch (find(context)) {
+        return switch (findForRefresh(context)) {
             case SearchResult.NoSwarm() -> new Observed.Absent();
-            case SearchResult.Unavailable(String reason, var _) -> new Observed.Unreachable(reason);
+            case SearchResult.Unavailable unavailable -> unavailable.observed();
             case SearchResult.Reached reached -> {
                 try {
                     yield reader.read(remember(context, reached).engine());
@@ -108,9 +129,33 @@ public final class Managers {
         }
     }
 
+    /**
+     * Like {@link #find}, but does not repeat a search that has failed in the same refresh, unless more is known of the
+     * managers' hosts since. Without a quorum, each search waits for several timeouts.
+     */
+    public static SearchResult findForRefresh(ReadContext context) throws InterruptedException {
+        if (context instanceof ApplyContext) {
+            return find(context);
+        }
+        Map<Address, List<Object>> hosts = candidateHosts(context).stream()
+                .collect(Collectors.toMap(host -> host, host -> List.of(context.outputs(host), isGone(context, host))));
+        Optional<FailedSearch> earlier = context.cache()
+                .get(FailedSearch.class)
+                .filter(search -> search.hosts().equals(hosts));
+        if (earlier.isPresent()) {
+            return earlier.get().result();
+        }
+        SearchResult result = find(context);
+        if (result instanceof SearchResult.Unavailable unavailable) {
+            context.cache().put(new FailedSearch(hosts, unavailable));
+        }
+        return result;
+    }
+
     /** Searches for a manager that responds, without retrying. */
     public static SearchResult find(ReadContext context) throws InterruptedException {
         List<String> failures = new ArrayList<>();
+        boolean anyLocked = false;
         TreeSet<Address> leaderlessHosts = new TreeSet<>();
         TreeMap<Address, String> unavailable = new TreeMap<>();
         NavigableSet<Address> stored = storedManagers(context);
@@ -133,6 +178,7 @@ public final class Managers {
                 successors(context, membership).stream()
                         .filter(successor -> !hosts.contains(successor))
                         .forEach(hosts::add);
+                anyLocked |= isAuthoritative && membership.isLocked();
                 if (isAuthoritative && membership.isLeaderless()) {
                     leaderlessHosts.add(host);
                 } else if (isAuthoritative) {
@@ -153,12 +199,17 @@ public final class Managers {
         }
         if (!leaderlessHosts.isEmpty()) {
             LeaderlessSwarm leaderlessSwarm = new LeaderlessSwarm(leaderlessHosts, unavailable);
-            return new SearchResult.Unavailable(leaderlessSwarm.describe(), Optional.of(leaderlessSwarm));
+            return new SearchResult.Unavailable(
+                    leaderlessSwarm.describe(),
+                    Optional.of(leaderlessSwarm),
+                    anyLocked ? Autolock.UNLOCK_STEPS : leaderlessSwarm.nextSteps());
         }
         return failures.isEmpty()
                 ? new SearchResult.NoSwarm()
                 : new SearchResult.Unavailable(
-                        "no swarm manager responds: " + String.join("; ", failures), Optional.empty());
+                        "no swarm manager responds: " + String.join("; ", failures),
+                        Optional.empty(),
+                        anyLocked ? Autolock.UNLOCK_STEPS : List.of(BRING_BACK));
     }
 
     /**
@@ -203,9 +254,11 @@ public final class Managers {
     private static EngineReader openManager(ApplyContext context, Address host)
             throws RemoteException, InterruptedException {
         EngineReader engine = HostEngines.reader(context, host);
-        Optional<String> reason = unusableReason(context, host, Membership.of(engine));
+        Membership membership = Membership.of(engine);
+        Optional<String> reason = unusableReason(context, host, membership);
         if (reason.isPresent()) {
-            throw new RemoteException(reason.get(), true);
+            throw new RemoteException(reason.get(), true)
+                    .advising(membership.isLocked() ? Autolock.UNLOCK_STEPS : List.of());
         }
         return engine;
     }

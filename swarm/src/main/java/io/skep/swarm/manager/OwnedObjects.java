@@ -26,7 +26,7 @@ public final class OwnedObjects {
             throws RemoteException, InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> List.of();
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> {
                 List<OwnedResource> resources = new ArrayList<>();
                 for (ObjectNode object : reached.engine().list(path)) {

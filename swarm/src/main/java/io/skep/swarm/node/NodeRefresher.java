@@ -50,7 +50,7 @@ final class NodeRefresher {
                 context.cache().invalidate(remembered.get());
             }
         }
-        return switch (Managers.find(context)) {
+        return switch (Managers.findForRefresh(context)) {
             case Managers.SearchResult.Reached reached -> {
                 try {
                     yield storedId.isPresent()
@@ -62,10 +62,10 @@ final class NodeRefresher {
                 }
             }
             case Managers.SearchResult.NoSwarm() -> observeWithoutSwarm(context, node, localView, storedId);
-            case Managers.SearchResult.Unavailable(String reason, var _) ->
+            case Managers.SearchResult.Unavailable unavailable ->
                 storedId.isEmpty() && localView instanceof LocalView.NoEngine
                         ? new Observed.Absent()
-                        : new Observed.Unreachable(reason);
+                        : unavailable.observed();
         };
     }
 

@@ -138,7 +138,7 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
         return switch (Managers.find(context)) {
             case Managers.SearchResult.Reached reached -> reached;
             case Managers.SearchResult.NoSwarm() -> throw new UserError("There is no swarm to back up.");
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
         };
     }
 

@@ -60,7 +60,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     }
 
     private PinnedSpec resolve(ImageName image, Observed observed) throws InterruptedException {
-        if (!(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
+        if (!(Managers.findForRefresh(context) instanceof Managers.SearchResult.Reached reached)) {
             return PinnedSpec.NONE;
         }
         List<Diagnostic> diagnostics = new ArrayList<>();

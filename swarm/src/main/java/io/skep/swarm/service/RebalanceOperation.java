@@ -56,7 +56,7 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
         EngineReader manager = switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() ->
                 throw new UserError("There is nothing to rebalance because the swarm does not exist.");
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
         List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));

@@ -70,7 +70,7 @@ public record SwarmOverview(
                 preferred.isPresent() ? Managers.reach(context, preferred.get()) : Optional.empty();
         return switch (known.isPresent() ? known.get() : Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> Optional.empty();
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> Optional.of(read(context, reached));
         };
     }

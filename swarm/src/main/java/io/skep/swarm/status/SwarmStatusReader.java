@@ -30,7 +30,7 @@ public final class SwarmStatusReader {
     public static Optional<SwarmStatus> read(ReadContext context) throws RemoteException, InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> Optional.empty();
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> Optional.of(readFromManager(context, reached, true));
         };
     }

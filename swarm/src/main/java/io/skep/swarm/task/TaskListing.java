@@ -38,7 +38,7 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     public static Optional<TaskListing> read(ReadContext context) throws RemoteException, InterruptedException {
         return switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() -> Optional.empty();
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> Optional.of(read(context, reached.engine()));
         };
     }

@@ -78,9 +78,9 @@ public final class VolumeType implements ResourceType {
     @Override
     public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
         List<OwnedResource> owned = new ArrayList<>();
-        switch (Managers.find(context)) {
+        switch (Managers.findForRefresh(context)) {
             case Managers.SearchResult.NoSwarm() -> {}
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> {
                 for (ObjectNode volume : Volumes.list(reached.engine())) {
                     OwnerLabels.toOwnedResource(

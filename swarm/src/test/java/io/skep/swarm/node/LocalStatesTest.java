@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -102,7 +103,7 @@ class LocalStatesTest {
         assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.of(UNLOCKED)))
                 .isInstanceOfSatisfying(
                         Observed.Unreachable.class,
-                        observed -> assertThat(observed.reason()).contains("run `skep swarm unlock`"));
+                        observed -> assertThat(observed.nextSteps()).endsWith(NextStep.skep("swarm", "unlock")));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -66,8 +67,8 @@ class RecoveryTest {
                     assertThat(silent.reason())
                             .isEqualTo(
                                     "the swarm has lost quorum: only 1 of its 3 managers responds (a), but 2 are needed to"
-                                            + " change anything (b: no route to host; c: no route to host). Bring another manager"
-                                            + " back online. If they are permanently lost, run: skep swarm recover");
+                                            + " change anything (b: no route to host; c: no route to host)");
+                    assertThat(silent.nextSteps()).endsWith(NextStep.skep("swarm", "recover"));
                 });
         for (Address address : List.of(Fleet.node("a"), Fleet.node("w"))) {
             assertThat(fleet.readNode(address, "manager")).isInstanceOf(Observed.Unreachable.class);
@@ -82,8 +83,11 @@ class RecoveryTest {
                 new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
 
         assertThat(electing.hasLostQuorum()).isFalse();
-        assertThat(electing.describe())
-                .contains("currently has no leader", "port 2377")
+        assertThat(electing.describe()).contains("currently has no leader");
+        assertThat(electing.nextSteps())
+                .singleElement()
+                .asString()
+                .contains("port 2377")
                 .doesNotContain("recover");
     }
 

@@ -8,6 +8,7 @@ import io.skep.cli.session.SessionOptions;
 import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.view.LegacySwarmView;
 import io.skep.cli.view.StatusJson;
 import io.skep.cli.view.StatusMetrics;
@@ -103,7 +104,8 @@ public final class StatusCommand implements Callable<Integer> {
             try {
                 swarm = SwarmStatusReader.read(refresh.context());
             } catch (RemoteException e) {
-                swarmError = Optional.of(String.valueOf(e.getMessage()));
+                swarmError = Optional.of(e.getMessage()
+                        + (e.nextSteps().isEmpty() ? "" : ". " + NextStepFormat.block(e.nextSteps(), "skep")));
             }
             legacy = legacyRead.get();
             networking = networkingRead.get();

@@ -1,6 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -8,6 +7,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
@@ -68,9 +68,8 @@ public final class ActivateCommand implements Callable<Integer> {
                         + " already active. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
-            Optional<ExitCode> failure = runner.execute(
-                    DrainOperations.activateSteps(nodes),
-                    NextStep.skep("activate", hosts));
+            Optional<ExitCode> failure =
+                    runner.execute(DrainOperations.activateSteps(nodes), NextStep.skep("activate", hosts));
             if (failure.isEmpty()) {
                 runner.print("\n" + DrainCommand.subjectWithVerb(nodes) + " active again." + driftNote(topology, nodes)
                         + " To redistribute the running tasks, run `"

@@ -1,6 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -9,6 +8,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -90,8 +90,7 @@ public final class DrainCommand implements Callable<Integer> {
             }
             runner.warn(operations.warnings());
             String surgeMode = surge == null ? DrainOperations.surge(configuredSpec(topology, Cluster.ADDRESS)) : surge;
-            Optional<ExitCode> failure =
-                    runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), resume());
+            Optional<ExitCode> failure = runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), resume());
             if (failure.isEmpty()) {
                 runner.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(session, topology, nodes));
             }
@@ -102,14 +101,14 @@ public final class DrainCommand implements Callable<Integer> {
     }
 
     private NextStep resume() {
-List<String> arguments = new ArrayList<>(hosts);
-if (surge != null) {
-arguments.add("-surge=" + surge);
-}
-if (force) {
-arguments.add("-force");
-}
-return NextStep.skep("drain", arguments);
+        List<String> arguments = new ArrayList<>(hosts);
+        if (surge != null) {
+            arguments.add("-surge=" + surge);
+        }
+        if (force) {
+            arguments.add("-force");
+        }
+        return NextStep.skep("drain", arguments);
     }
 
     private String nextStepHint(CommandSession session, Topology topology, List<Address> nodes) {

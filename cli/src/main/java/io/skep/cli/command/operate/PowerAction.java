@@ -1,6 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
@@ -11,6 +10,7 @@ import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -63,7 +63,7 @@ enum PowerAction {
         }
         runner.warn(planned.warnings());
         NextStep resume = NextStep.skep(command, power.arguments());
-String commandLine = runner.commandLine(resume);
+        String commandLine = runner.commandLine(resume);
         if (!power.isAutoApproved() && !confirm(session, outputOptions, hosts, commandLine + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;

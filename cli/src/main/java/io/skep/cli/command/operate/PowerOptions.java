@@ -40,6 +40,6 @@ final class PowerOptions {
 
     /** Returns the host selection as command-line arguments, for suggesting a command. */
     List<String> arguments() {
-return all ? List.of("-all") : hostNames;
+        return all ? List.of("-all") : hostNames;
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
@@ -9,6 +8,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.RebalanceView;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.service.RebalanceOperation;
@@ -64,7 +64,7 @@ public final class RebalanceCommand implements Callable<Integer> {
             return ExitCode.SUCCESS;
         }
         NextStep resume = NextStep.skep("rebalance", services);
-String commandLine = runner.commandLine(resume);
+        String commandLine = runner.commandLine(resume);
         if (!autoApprove && !confirm(session, commandLine + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;

@@ -1,8 +1,5 @@
 package io.skep.cli.command.operate;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
@@ -11,6 +8,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -18,6 +16,8 @@ import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupSource;
 import io.skep.swarm.recovery.RecoveryOperations;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -79,17 +79,18 @@ public final class SwarmBackupCommand implements Callable<Integer> {
                     runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
             source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
             rejectSimulatedHost(state.get(), source.address().as("host"));
-            
+
             Optional<ExitCode> failure = runner.execute(
                     RecoveryOperations.backupSteps(
-                            source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss), resume());
+                            source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss),
+                    resume());
             if (failure.isPresent()) {
                 runner.print(leftoverArchiveWarning(source));
                 return failure.get();
             }
             return downloadBackup(session, runner, source, encryption);
         } catch (RemoteException e) {
-throw new UserError("No backup was taken: " + e.getMessage(), e);
+            throw new UserError("No backup was taken: " + e.getMessage(), e);
         }
     }
 
@@ -106,17 +107,17 @@ throw new UserError("No backup was taken: " + e.getMessage(), e);
 
     /** Reconstructs the command line, so that messages can tell the user how to resume. */
     private NextStep resume() {
-List<String> arguments = new ArrayList<>();
-if (outputFile != null) {
-arguments.add("-out=" + outputFile);
-}
-if (host != null) {
-arguments.add("-host=" + host);
-}
-if (allowQuorumLoss) {
-arguments.add("-without-majority");
-}
-return NextStep.skep("swarm backup", arguments);
+        List<String> arguments = new ArrayList<>();
+        if (outputFile != null) {
+            arguments.add("-out=" + outputFile);
+        }
+        if (host != null) {
+            arguments.add("-host=" + host);
+        }
+        if (allowQuorumLoss) {
+            arguments.add("-without-majority");
+        }
+        return NextStep.skep("swarm backup", arguments);
     }
 
     private static String leftoverArchiveWarning(BackupSource source) {
@@ -126,10 +127,7 @@ return NextStep.skep("swarm backup", arguments);
     }
 
     private ExitCode downloadBackup(
-            CommandSession session,
-            SwarmOperationRunner runner,
-            BackupSource source,
-            StateEncryption encryption)
+            CommandSession session, SwarmOperationRunner runner, BackupSource source, StateEncryption encryption)
             throws RemoteException, InterruptedException {
         State state = session.store().load().orElseThrow();
         RefreshResult refreshResult = runner.refresh(state);

@@ -1,7 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.plans.failure.UserError;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.SessionOptions;
@@ -9,6 +7,8 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.manager.LeaderlessSwarm;
@@ -84,10 +84,12 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                                     + " the hosts and run `" + program + " swarm restore FILE -host=NAME`.");
                     yield ExitCode.FAILED;
                 }
-                case Managers.SearchResult.Unavailable(String reason, Optional<LeaderlessSwarm> leaderless) -> {
+                case Managers.SearchResult.Unavailable(
+                        String reason,
+                        Optional<LeaderlessSwarm> leaderless,
+                        var nextSteps) -> {
                     if (leaderless.filter(LeaderlessSwarm::hasLostQuorum).isEmpty()) {
-                        runner.print(toSentence(reason));
-                        yield ExitCode.FAILED;
+                        throw new UserError(toSentence(reason), nextSteps);
                     }
                     SurvivingManagers survivors = SurvivingManagers.compare(refresh.context(), leaderless.get());
                     runner.print(describeRecovery(leaderless.get(), survivors));
@@ -102,9 +104,9 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
     }
 
     private boolean confirm(SwarmOperationRunner runner, State state) {
-if (!disaster) {
+        if (!disaster) {
             runner.print("Nothing was changed.");
-runner.advise(NextStep.manual("Make sure that the other managers are permanently lost."), RECOVER);
+            runner.advise(NextStep.manual("Make sure that the other managers are permanently lost."), RECOVER);
             return false;
         }
         if (autoApprove) {
@@ -112,7 +114,8 @@ runner.advise(NextStep.manual("Make sure that the other managers are permanently
         }
         ConfirmationPrompt prompt =
                 ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
-        boolean confirmed = options.output().canPrompt() && prompt.confirm(runner.commandLine(RECOVER) + " -auto-approve");
+        boolean confirmed =
+                options.output().canPrompt() && prompt.confirm(runner.commandLine(RECOVER) + " -auto-approve");
         if (!confirmed) {
             runner.print("Canceled. Nothing was changed.");
         }

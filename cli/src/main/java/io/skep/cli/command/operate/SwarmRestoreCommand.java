@@ -1,7 +1,5 @@
 package io.skep.cli.command.operate;
 
-import io.skep.plans.failure.UserError;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
@@ -10,6 +8,8 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.manager.HostLookup;
@@ -112,13 +112,13 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     private boolean confirm(SwarmOperationRunner runner, State state, NextStep resume) {
         if (!disaster) {
             runner.print("\nNothing was done.");
-runner.advise(resume);
+            runner.advise(resume);
             return false;
         }
         ConfirmationPrompt prompt =
                 ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
-        boolean confirmed =
-                autoApprove || (options.output().canPrompt() && prompt.confirm(runner.commandLine(resume) + " -auto-approve"));
+        boolean confirmed = autoApprove
+                || (options.output().canPrompt() && prompt.confirm(runner.commandLine(resume) + " -auto-approve"));
         if (!confirmed) {
             runner.print("Nothing was done.");
         }

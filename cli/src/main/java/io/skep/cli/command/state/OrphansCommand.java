@@ -1,6 +1,5 @@
 package io.skep.cli.command.state;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.context.OtherWorkspaces;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
@@ -16,6 +15,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.SalvageResult;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.Optional;
@@ -160,7 +160,7 @@ public final class OrphansCommand implements Callable<Integer> {
             runner.print(view.warnings().stripTrailing());
         }
         NextStep resume = NextStep.skep("orphans", "-destroy=" + lineage);
-String commandLine = runner.commandLine(resume);
+        String commandLine = runner.commandLine(resume);
         ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
                 session.skep().context(),
                 "\nDestroy "

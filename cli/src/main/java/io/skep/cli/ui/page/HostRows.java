@@ -124,7 +124,8 @@ final class HostRows {
         return observed(host)
                 .flatMap(observed -> switch (observed) {
                     case Observed.Absent _ -> Optional.of(new Verdict(HostCondition.MISSING));
-                    case Observed.Foreign(String reason, var _) -> Optional.of(new Verdict(HostCondition.FOREIGN, reason));
+                    case Observed.Foreign(String reason, var _) ->
+                        Optional.of(new Verdict(HostCondition.FOREIGN, reason));
                     case Observed.Unreachable(String reason, var _) ->
                         Optional.of(new Verdict(HostCondition.UNREACHABLE, reason));
                     case Observed.Present _ ->

@@ -1,10 +1,10 @@
 package io.skep.cli.view.plan;
 
-import io.skep.cli.terminal.NextStepFormat;
-import io.skep.plans.failure.NextStep;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.NextStepFormat;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.DiagnosticValue;
@@ -120,10 +120,11 @@ public final class JsonFragments {
                 .with("summary", diagnostic.summary())
                 .with("detail", (diagnostic.detail() + " " + diagnostic.hint().orElse("")).strip());
         List<NextStep> nextSteps = NextStep.of(diagnostic);
-if (!nextSteps.isEmpty()) {
-fields.with("next_steps", NextStepFormat.json(nextSteps));
-}
-diagnostic.subject().ifPresent(range -> { fields.with("range", range(range));
+        if (!nextSteps.isEmpty()) {
+            fields.with("next_steps", NextStepFormat.json(nextSteps));
+        }
+        diagnostic.subject().ifPresent(range -> {
+            fields.with("range", range(range));
             sources.file(range.file())
                     .ifPresent(source -> fields.with(
                             "snippet",

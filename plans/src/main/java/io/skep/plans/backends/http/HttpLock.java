@@ -2,6 +2,7 @@ package io.skep.plans.backends.http;
 
 import io.skep.plans.backends.remote.RemoteBackend;
 import io.skep.plans.core.store.ServerLock;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import java.io.Closeable;
@@ -51,9 +52,11 @@ final class HttpLock {
             holder = acquire();
         }
         if (holder.isPresent()) {
-            throw new RemoteBackend.BusyException("The server at " + settings.address() + " is locked: " + holder.get()
-                    + ". skep holds this lock only during a write. If that run has ended, run `skep force-unlock "
-                    + holder.get().id() + "`.");
+            throw new RemoteBackend.BusyException(
+                    "The server at " + settings.address() + " is locked: " + holder.get()
+                            + ". skep holds this lock only during a write.",
+                    NextStep.manual("Make sure that the other run has ended."),
+                    NextStep.skep("force-unlock", holder.get().id()));
         }
         try (Closeable _ = this::releaseOwn) {
             return action.run(unreleasedLock.orElseThrow().id());

@@ -2,11 +2,14 @@ package io.skep.plans.backends.remote;
 
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.ServerLock;
+import io.skep.plans.failure.Advised;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.http.RequestBudget;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -98,11 +101,19 @@ public interface RemoteBackend {
     }
 
     /** Another process holds the server's lock. A later attempt may succeed. */
-    final class BusyException extends IOException {
+    final class BusyException extends IOException implements Advised {
         private static final long serialVersionUID = 1L;
 
-        public BusyException(String message) {
+        private final transient List<NextStep> nextSteps;
+
+        public BusyException(String message, NextStep... nextSteps) {
             super(message);
+            this.nextSteps = List.of(nextSteps);
+        }
+
+        @Override
+        public List<NextStep> nextSteps() {
+            return nextSteps;
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.skep.plans.backends.remote;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.ServerLock;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.retry.Backoff;
@@ -256,8 +256,11 @@ public final class RemoteBackendAdapter implements Backend {
             }
             closed = true;
             if (!createWithRetries(partName(name, nextPart), content)) {
-                throw new StateLockedException("Another run is writing to " + name + " in " + location()
-                        + ". skep has stopped writing and will start no more steps.", NextStep.manual("Check what that run is doing."), NextStep.skep("plan"));
+                throw new StateLockedException(
+                        "Another run is writing to " + name + " in " + location()
+                                + ". skep has stopped writing and will start no more steps.",
+                        NextStep.manual("Check what that run is doing."),
+                        NextStep.skep("plan"));
             }
             nextPart++;
             closed = false;
@@ -274,7 +277,7 @@ public final class RemoteBackendAdapter implements Backend {
         try {
             return Uninterruptible.run(() -> retry(request));
         } catch (RemoteBackend.BusyException busy) {
-            throw new StateLockedException(reason(busy));
+            throw new StateLockedException(reason(busy), busy.nextSteps().toArray(NextStep[]::new));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "Cannot reach the state in " + location() + ": " + reason(e) + ". Tried "

@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.format.SecretDigest;
@@ -20,6 +19,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.LocalPaths;
@@ -174,7 +174,8 @@ public final class ApplyOperation {
                         entry.step().step().title(),
                         entry.error(),
                         entry.convergenceOutcome(),
-                        entry.shortage(), entry.nextSteps()))
+                        entry.shortage(),
+                        entry.nextSteps()))
                 .toList());
         List<Diagnostic> warnings = new ArrayList<>();
         if (failures.isEmpty() && result.skipped().isEmpty()) {

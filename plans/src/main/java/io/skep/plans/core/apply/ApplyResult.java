@@ -1,8 +1,8 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.Advised;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.resource.Address;
@@ -41,7 +41,8 @@ public record ApplyResult(
             String error,
             Optional<String> convergenceOutcome,
             Optional<CapacityShortage> shortage,
-List<NextStep> nextSteps) implements Advised {}
+            List<NextStep> nextSteps)
+            implements Advised {}
 
     public ApplyResult {
         completed = List.copyOf(completed);

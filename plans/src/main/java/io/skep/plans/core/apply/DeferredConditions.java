@@ -57,7 +57,9 @@ final class DeferredConditions {
                         address,
                         "Conditions of " + address,
                         "a condition failed (" + condition.location() + "): " + condition.messageText(),
-                        Optional.empty(), Optional.empty(), List.of())));
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of())));
             }
         });
         return failures;

@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
@@ -12,6 +11,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
@@ -46,12 +46,16 @@ final class StalePlanCheck {
     /** Checks that the state has the lineage and serial that the plan was created for. Can run before the refresh. */
     void checkLineageAndSerial(State state) {
         if (!state.lineage().equals(plan.lineage())) {
-            throw new StalePlanException("The plan was created for a different state than the one in this directory."
-                    , NextStep.manual("Change to the directory that you want to apply to."), NextStep.skep("plan"));
+            throw new StalePlanException(
+                    "The plan was created for a different state than the one in this directory.",
+                    NextStep.manual("Change to the directory that you want to apply to."),
+                    NextStep.skep("plan"));
         } else if (state.serial() != plan.serial()) {
-            throw new StalePlanException("The plan is stale: it was created at state serial " + plan.serial()
-                    + ", but another apply has since advanced the serial to " + state.serial()
-                    + ".", NextStep.skep("plan"));
+            throw new StalePlanException(
+                    "The plan is stale: it was created at state serial " + plan.serial()
+                            + ", but another apply has since advanced the serial to " + state.serial()
+                            + ".",
+                    NextStep.skep("plan"));
         }
     }
 
@@ -83,9 +87,11 @@ final class StalePlanCheck {
         });
         if (!changed.isEmpty()) {
             String suffix = changed.size() > MAX_LISTED ? " and " + (changed.size() - MAX_LISTED) + " more" : "";
-            throw new StalePlanException("The plan is stale: "
-                    + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix
-                    + " changed after it was created. Nothing was applied.", NextStep.skep("plan"));
+            throw new StalePlanException(
+                    "The plan is stale: "
+                            + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix
+                            + " changed after it was created. Nothing was applied.",
+                    NextStep.skep("plan"));
         }
     }
 
@@ -123,8 +129,10 @@ final class StalePlanCheck {
     void checkSecrets(DeferredValues deferredValues) {
         for (Resource resource : plan.desired().values()) {
             if (!hasSameSecrets(resource.spec(), deferredValues)) {
-                throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address()
-                        + " changed after the plan was created.", NextStep.skep("plan"));
+                throw new StalePlanException(
+                        "The plan is stale: a sensitive value of " + resource.address()
+                                + " changed after the plan was created.",
+                        NextStep.skep("plan"));
             }
         }
     }

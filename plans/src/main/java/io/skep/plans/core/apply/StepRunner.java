@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
@@ -17,6 +16,7 @@ import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.Intent;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
@@ -66,7 +66,7 @@ final class StepRunner {
                 String error,
                 Optional<String> convergenceOutcome,
                 Optional<CapacityShortage> shortage,
-List<NextStep> nextSteps)
+                List<NextStep> nextSteps)
                 implements StepOutcome {}
 
         /** The step was interrupted and may or may not have taken effect. */
@@ -229,7 +229,9 @@ List<NextStep> nextSteps)
                         ? Optional.of(notConverged.outcome())
                         : Optional.empty(),
                 cause instanceof CapacityException outOfCapacity
-                        ? Optional.of(outOfCapacity.shortage()) : Optional.empty(), NextStep.of(cause));
+                        ? Optional.of(outOfCapacity.shortage())
+                        : Optional.empty(),
+                NextStep.of(cause));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
@@ -12,6 +11,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
@@ -47,10 +47,13 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class ChangePlanner {
-    private static final NextStep FIX_FOREIGN = NextStep.manual("If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores" + " the state. Otherwise, rename it in the topology or remove the existing one.");
-private static final NextStep FIX_CONNECTION = NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
+    private static final NextStep FIX_FOREIGN = NextStep.manual(
+            "If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores"
+                    + " the state. Otherwise, rename it in the topology or remove the existing one.");
+    private static final NextStep FIX_CONNECTION =
+            NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
 
-private final PlanInputs inputs;
+    private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes = new TreeMap<>();
     private final Map<Address, Entries> specs = new HashMap<>();
     private final SortedMap<Address, Diagnostic> diagnostics = new TreeMap<>();
@@ -140,7 +143,7 @@ private final PlanInputs inputs;
                 yield new Change.Create(address, spec, false);
             }
             case Observed.Unreachable unreachable -> planUnreachable(address, spec, unreachable, resource);
-case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
+            case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
                 diagnostics.put(
                         address,
                         Diagnostic.error(
@@ -254,7 +257,7 @@ case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
     }
 
     private Change planUnreachable(Address address, Entries spec, Observed.Unreachable unreachable, Resource resource) {
-String reason = unreachable.reason();
+        String reason = unreachable.reason();
         boolean dependencyChanges = resource.dependencies().stream()
                 .anyMatch(dependency -> unrefreshed.contains(dependency)
                         || !(changes.getOrDefault(dependency, new Change.NoOp(dependency)) instanceof Change.NoOp));
@@ -270,7 +273,8 @@ String reason = unreachable.reason();
             } else {
                 diagnostics.put(
                         address,
-                        Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + ".").with(unreachable.nextSteps()));
+                        Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + reason + ".")
+                                .with(unreachable.nextSteps()));
             }
             return new Change.NoOp(address);
         }
@@ -296,8 +300,10 @@ String reason = unreachable.reason();
     }
 
     private static Diagnostic unreachableError(Address address, Observed.Unreachable unreachable, Resource resource) {
-return Diagnostic.error("Resource is unreachable", address + " (" + resource.location() + "): " + unreachable.reason() + ".")
-.with(unreachable.nextSteps().isEmpty() ? List.of(FIX_CONNECTION) : unreachable.nextSteps());
+        return Diagnostic.error(
+                        "Resource is unreachable",
+                        address + " (" + resource.location() + "): " + unreachable.reason() + ".")
+                .with(unreachable.nextSteps().isEmpty() ? List.of(FIX_CONNECTION) : unreachable.nextSteps());
     }
 
     private static Diagnostic notRefreshedWarning(Address address, String reason) {

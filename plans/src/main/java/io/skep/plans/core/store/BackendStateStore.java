@@ -1,6 +1,5 @@
 package io.skep.plans.core.store;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.NewerFormatException;
@@ -15,6 +14,7 @@ import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.skep.plans.core.store;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.state.LockRecord;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,11 +43,12 @@ final class HeldLock implements StateLock, LockFence {
     public void checkHeld() {
         if (backend.exists(ObjectName.LOCK.of(record.token() + 1))
                 || !backend.exists(ObjectName.LOCK.of(record.token()))) {
-            StateLockedException lost =
-                    new StateLockedException("This run lost the lock on the state in " + backend.location()
+            StateLockedException lost = new StateLockedException(
+                    "This run lost the lock on the state in " + backend.location()
                             + ": its lease expired and another run took over, or the lock was force-unlocked."
-                            + " Nothing more was written, and no more steps will start."
-                            , NextStep.manual("Check what the other run is doing."), NextStep.skep("plan"));
+                            + " Nothing more was written, and no more steps will start.",
+                    NextStep.manual("Check what the other run is doing."),
+                    NextStep.skep("plan"));
             heartbeatFailure.ifPresent(lost::addSuppressed);
             throw lost;
         }

@@ -1,8 +1,8 @@
 package io.skep.plans.core.store;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.state.LockRecord;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import java.nio.charset.StandardCharsets;
@@ -247,9 +247,17 @@ public final class Leases {
                 .orElse("an operation by a process that has not identified itself yet");
         String waited = timeout.isZero() ? "" : " Waited " + timeout.toSeconds() + "s for the lock.";
         String message = "The state in " + backend.location() + " is locked for " + holderDescription + "." + waited;
-return holder.filter(current -> current.timeSinceHeartbeat(clock.now()).compareTo(current.record().leaseDuration()) > 0)
-.map(current -> new StateLockedException(message + " The holder has sent no heartbeat for " + current.timeSinceHeartbeat(clock.now()).toSeconds() + "s.",
-NextStep.manual("Make sure that the holder will not resume, or stop its process."), NextStep.skep("force-unlock", current.record().id())))
-.orElseGet(() -> new StateLockedException(message, NextStep.manual("Wait until that operation has finished, or pass -lock-timeout=5m to wait for it.")));
+        return holder.filter(current -> current.timeSinceHeartbeat(clock.now())
+                                .compareTo(current.record().leaseDuration())
+                        > 0)
+                .map(current -> new StateLockedException(
+                        message + " The holder has sent no heartbeat for "
+                                + current.timeSinceHeartbeat(clock.now()).toSeconds() + "s.",
+                        NextStep.manual("Make sure that the holder will not resume, or stop its process."),
+                        NextStep.skep("force-unlock", current.record().id())))
+                .orElseGet(() -> new StateLockedException(
+                        message,
+                        NextStep.manual(
+                                "Wait until that operation has finished, or pass -lock-timeout=5m to wait for it.")));
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.plans.core.store;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.NewerFormatException;
 import io.skep.plans.core.keys.KeyBundle;
@@ -10,6 +9,7 @@ import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;

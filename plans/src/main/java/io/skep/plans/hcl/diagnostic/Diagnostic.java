@@ -26,8 +26,8 @@ public record Diagnostic(
         @Nullable SourceRange subjectOrNull,
         List<DiagnosticValue> values,
         @Nullable String hintOrNull,
-@JsonIgnore List<Extra> extras) {
-private static final int MAX_DETAIL_LENGTH = 4000;
+        @JsonIgnore List<Extra> extras) {
+    private static final int MAX_DETAIL_LENGTH = 4000;
     private static final int CHARS_KEPT_AT_EACH_END = 400;
 
     public Diagnostic {
@@ -37,26 +37,32 @@ private static final int MAX_DETAIL_LENGTH = 4000;
                     + detail.substring(detail.length() - CHARS_KEPT_AT_EACH_END);
         }
         values = List.copyOf(values);
-extras = List.copyOf(extras);
-}
+        extras = List.copyOf(extras);
+    }
 
-@JsonCreator
-public Diagnostic(Severity severity, String summary, String detail, @Nullable SourceRange subjectOrNull, List<DiagnosticValue> values, @Nullable String hintOrNull) {
-this(severity, summary, detail, subjectOrNull, values, hintOrNull, List.of());
-}
+    @JsonCreator
+    public Diagnostic(
+            Severity severity,
+            String summary,
+            String detail,
+            @Nullable SourceRange subjectOrNull,
+            List<DiagnosticValue> values,
+            @Nullable String hintOrNull) {
+        this(severity, summary, detail, subjectOrNull, values, hintOrNull, List.of());
+    }
 
-/** Data that a program attaches to a diagnostic, and that this library does not interpret. */
-public interface Extra {}
+    /** Data that a program attaches to a diagnostic, and that this library does not interpret. */
+    public interface Extra {}
 
-/** Returns a copy with the given extras. */
-public Diagnostic with(Extra... newExtras) {
-return with(List.of(newExtras));
-}
+    /** Returns a copy with the given extras. */
+    public Diagnostic with(Extra... newExtras) {
+        return with(List.of(newExtras));
+    }
 
-/** Returns a copy with the given extras. */
-public Diagnostic with(List<? extends Extra> newExtras) {
-return new Diagnostic(severity, summary, detail, subjectOrNull, values, hintOrNull, List.copyOf(newExtras));
-}
+    /** Returns a copy with the given extras. */
+    public Diagnostic with(List<? extends Extra> newExtras) {
+        return new Diagnostic(severity, summary, detail, subjectOrNull, values, hintOrNull, List.copyOf(newExtras));
+    }
 
     /** Creates an error at a source range. */
     public static Diagnostic error(String summary, String detail, SourceRange subject) {

@@ -13,6 +13,7 @@ import io.skep.plans.core.store.Leases;
 import io.skep.plans.core.store.ProcessIdentity;
 import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.core.store.StateCodec;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
@@ -96,7 +97,7 @@ class ServerLockTest {
 
             assertThatThrownBy(() -> store.lock("apply", Duration.ZERO))
                     .isInstanceOf(StateLockedException.class)
-                    .hasMessageContaining("skep force-unlock " + id);
+                    .satisfies(locked -> assertThat(NextStep.of(locked)).endsWith(NextStep.skep("force-unlock", id)));
             store.leases().forceUnlock(store.leases().serverLock().orElseThrow());
 
             store.lock("apply", Duration.ZERO).close();

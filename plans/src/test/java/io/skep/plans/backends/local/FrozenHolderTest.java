@@ -11,6 +11,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.LockHolder;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.soak.ChildJvm;
@@ -159,7 +160,8 @@ class FrozenHolderTest {
         assertThatThrownBy(() -> store.lock("apply", Duration.ZERO))
                 .as("a live process keeps its lock, however long it is suspended")
                 .isInstanceOf(StateLockedException.class)
-                .hasMessageContaining("skep force-unlock " + holder.record().id());
+                .satisfies(locked -> assertThat(NextStep.of(locked))
+                        .endsWith(NextStep.skep("force-unlock", holder.record().id())));
         assertThat(store.leases().health(holder)).isEqualTo(LockHolder.Health.SILENT);
         store.leases().forceUnlock(holder.record().id());
         assertThat(store.leases().holder()).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
@@ -40,7 +41,11 @@ class LifecycleFailureTest {
         assertThat(planResult.plan()).isEmpty();
         assertThat(planResult.diagnostics().list()).hasSize(2);
         assertThat(planResult.diagnostics().list().getFirst().toString())
-                .contains("host.h (main.hcl:1:1)", "no route to host.h", "run `skep plan` again");
+                .contains("host.h (main.hcl:1:1)", "no route to host.h");
+        assertThat(NextStep.of(planResult.diagnostics().list().getFirst()))
+                .singleElement()
+                .asString()
+                .contains("Fix the connection");
         assertThat(CoreFixture.changeSummaries(fixture.plan(new FakeTopologyBuilder())))
                 .containsExactly("- host.h", "- service.s");
         ApplyResult result = fixture.apply(fixture.plan(new FakeTopologyBuilder()));

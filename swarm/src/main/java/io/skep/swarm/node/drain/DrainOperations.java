@@ -52,7 +52,7 @@ public record DrainOperations(
         EngineReader manager = switch (Managers.find(context)) {
             case Managers.SearchResult.NoSwarm() ->
                 throw new UserError("There is no swarm, so there is no node to drain.");
-            case Managers.SearchResult.Unavailable(String reason, var _) -> throw new RemoteException(reason, true);
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
         TreeMap<Address, String> selected = new TreeMap<>();
