@@ -90,12 +90,19 @@ final class SlowApply {
         }
 
         @Override
-        public List<Step> planSteps(Change change, PlanContext planContext) {
-            return change instanceof Change.Create create
-                    ? List.of(new NapStep(
-                            create.address(),
-                            Values.longOf(create.after(), "millis").orElse(0L)))
-                    : List.of();
+        public List<Step> createSteps(Change.Create create, PlanContext context) {
+            return List.of(new NapStep(
+                    create.address(), Values.longOf(create.after(), "millis").orElse(0L)));
+        }
+
+        @Override
+        public List<Step> updateSteps(Change.Update update, PlanContext context) {
+            return List.of();
+        }
+
+        @Override
+        public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+            return List.of();
         }
 
         @Override

@@ -55,7 +55,7 @@ public final class Fleet {
         for (String member : members) {
             plan.withDesired(node(member), spec(role(member)));
         }
-        context.run(swarm.planSteps(new Change.Create(Cluster.ADDRESS, Entries.NONE, false), plan));
+        context.run(swarm.createSteps(new Change.Create(Cluster.ADDRESS, Entries.NONE, false), plan));
         for (String member : members) {
             context.run(joinSteps(node(member), role(member)));
         }
@@ -63,17 +63,24 @@ public final class Fleet {
     }
 
     public List<Step> joinSteps(Address address, String role) {
-        return node.planSteps(new Change.Create(address, spec(role), false), new FakePlanContext());
+        return node.createSteps(new Change.Create(address, spec(role), false), new FakePlanContext());
     }
 
     /** Returns the steps that change a node's role in a swarm that is not being destroyed. */
     public List<Step> role(Address address, String from, String to) {
-        return node.planSteps(new Change.Update(address, spec(from), spec(to), List.of()), planKeepingSwarm());
+        return node.updateSteps(new Change.Update(address, spec(from), spec(to), List.of()), planKeepingSwarm());
     }
 
     /** Returns the steps that remove a node from a swarm that is not being destroyed. */
     public List<Step> removalSteps(Address address, String role) {
-        return node.planSteps(new Change.Delete(address, spec(role), "gone"), planKeepingSwarm());
+        return node.deleteSteps(new Change.Delete(address, spec(role), "gone"), planKeepingSwarm());
+    }
+
+    /** Replaces a node as a plan does: with the steps of a delete, then those of a create. */
+    public void replace(Address address, Entries before, Entries after) throws RemoteException, InterruptedException {
+        FakePlanContext plan = planKeepingSwarm().withChange(new Change.Replace(address, before, after, List.of()));
+        context.run(node.deleteSteps(new Change.Delete(address, before, "it is being replaced"), plan));
+        context.run(node.createSteps(new Change.Create(address, after, false), plan));
     }
 
     /** Returns a plan context that still has a manager, so that the swarm is not destroyed. */

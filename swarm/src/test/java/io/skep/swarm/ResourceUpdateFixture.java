@@ -49,7 +49,7 @@ public final class ResourceUpdateFixture {
 
     /** Returns the steps that update the resource to the given spec. */
     public List<Step> steps(Entries desired) throws InterruptedException {
-        return type.planSteps(
+        return type.updateSteps(
                 new Change.Update(address, storedSpec, desired, differences(desired)), new FakePlanContext());
     }
 

@@ -48,7 +48,7 @@ public final class IdleSkep {
 
     private static ResourceType withIdleSteps(ResourceType type) {
         InvocationHandler handler = (_, method, arguments) -> switch (method.getName()) {
-            case "planSteps" ->
+            case "createSteps", "updateSteps", "deleteSteps" ->
                 ((List<?>) method.invoke(type, arguments))
                         .stream().map(step -> new IdleStep((Step) step)).toList();
             case "stepClasses" -> stepClasses(type);

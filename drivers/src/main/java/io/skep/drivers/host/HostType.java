@@ -285,34 +285,23 @@ public final class HostType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> {
-                List<Step> steps = new ArrayList<>(createSteps(create.address(), create.after()));
-                String reason =
-                        context.change(create.address()) instanceof Change.Replace ? RunHook.REPLACE : RunHook.CREATE;
-                steps.addAll(Hooks.of(context).steps(HookEvent.AFTER_CREATE, create.address(), reason));
-                yield steps;
-            }
-            case Change.Update update -> updateSteps(update, context.isPending(update.address()));
-            case Change.Delete delete -> List.of(destroyStep(delete.address(), delete.before()));
-            case Change.Replace replace -> {
-                List<Step> steps = new ArrayList<>();
-                steps.add(destroyStep(replace.address(), replace.before()));
-                steps.addAll(createSteps(replace.address(), replace.after()));
-                yield steps;
-            }
-        };
-    }
-
-    private static List<Step> createSteps(Address address, Entries after) {
-        List<Step> steps = new ArrayList<>(List.of(createStep(address, after)));
-        steps.addAll(hostKeySteps(address, after));
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        Address address = create.address();
+        List<Step> steps = new ArrayList<>(List.of(createStep(address, create.after())));
+        steps.addAll(hostKeySteps(address, create.after()));
+        String reason = context.change(address) instanceof Change.Replace ? RunHook.REPLACE : RunHook.CREATE;
+        steps.addAll(Hooks.of(context).steps(HookEvent.AFTER_CREATE, address, reason));
         return steps;
     }
 
-    private static List<Step> updateSteps(Change.Update update, boolean pending) {
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(destroyStep(delete.address(), delete.before()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        boolean pending = context.isPending(update.address());
         List<String> paths = update.differences().stream().map(Difference::path).toList();
         List<Step> steps = new ArrayList<>();
         if (pending || !paths.equals(List.of(HostSpec.HOST_KEY_REPLACED))) {

@@ -78,7 +78,12 @@ class HostTypeTest {
     }
 
     private Step onlyStep(Change change) {
-        List<Step> steps = type.planSteps(change, DesiredSpecsPlanContext.empty());
+        DesiredSpecsPlanContext plan = DesiredSpecsPlanContext.empty();
+        List<Step> steps = switch (change) {
+            case Change.Create create -> type.createSteps(create, plan);
+            case Change.Update update -> type.updateSteps(update, plan);
+            default -> type.deleteSteps((Change.Delete) change, plan);
+        };
         assertThat(steps).hasSize(1);
         return steps.getFirst();
     }
@@ -254,13 +259,9 @@ class HostTypeTest {
     }
 
     @Test
-    void destroys_a_deleted_host_and_keeps_a_forgotten_one() throws Exception {
+    void destroys_a_deleted_host() throws Exception {
         Entries spec = desiredSpec();
         create(spec);
-        assertThat(type.planSteps(new Change.Forget(ALPHA, "gone"), DesiredSpecsPlanContext.empty()))
-                .isEmpty();
-        assertThat(type.planSteps(new Change.NoOp(ALPHA), DesiredSpecsPlanContext.empty()))
-                .isEmpty();
         Step destroy = onlyStep(new Change.Delete(ALPHA, spec, "no longer in the configuration"));
         assertThat(destroy.title()).isEqualTo("Destroy host alpha (fake)");
         destroy.run(context);
@@ -269,25 +270,16 @@ class HostTypeTest {
     }
 
     @Test
-    void replacement_destroys_with_the_old_settings_and_creates_with_the_new() {
-        Change replace = new Change.Replace(ALPHA, desiredSpec("size", "s"), desiredSpec("size", "l"), List.of());
-        assertThat(type.planSteps(replace, DesiredSpecsPlanContext.empty()))
-                .containsExactly(
-                        new DestroyHost(ALPHA, "fake", "alpha", Values.textEntries(Map.of("size", "s"))),
-                        new CreateHost(ALPHA, "fake", "alpha", Values.textEntries(Map.of("size", "l"))));
-    }
-
-    @Test
     void waits_for_a_host_that_is_restarted() {
         Difference stopped = new Difference("ready", Values.bool(false), Values.bool(true), false);
         Difference resized = new Difference("access.size", Values.text("s"), Values.text("l"), false);
 
-        assertThat(type.planSteps(
+        assertThat(type.updateSteps(
                         new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(stopped)),
                         DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (fake)", "Wait for host alpha");
-        assertThat(type.planSteps(
+        assertThat(type.updateSteps(
                         new Change.Update(ALPHA, desiredSpec(), desiredSpec(), List.of(resized)),
                         DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
@@ -299,7 +291,7 @@ class HostTypeTest {
         Entries spec = HostType.resource(block(ALPHA, "qemu", Entries.NONE)).spec();
         Difference larger = new Difference("access[\"memory\"]", Values.number(1), Values.number(2), false);
 
-        assertThat(type.planSteps(
+        assertThat(type.updateSteps(
                         new Change.Update(ALPHA, spec, spec, List.of(larger)), DesiredSpecsPlanContext.empty()))
                 .extracting(Step::title)
                 .containsExactly("Create host alpha (qemu)", "Wait for host alpha");

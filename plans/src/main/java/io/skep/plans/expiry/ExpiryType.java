@@ -41,8 +41,18 @@ public final class ExpiryType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return change instanceof Change.Create ? List.of(new StartExpiry(change.address())) : List.of();
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new StartExpiry(create.address()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of();
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of();
     }
 
     @Override

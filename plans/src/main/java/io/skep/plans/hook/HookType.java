@@ -72,7 +72,17 @@ public final class HookType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of();
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of();
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         return List.of();
     }
 

@@ -133,25 +133,30 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        Address address = change.address();
-        return switch (change) {
-            case Change.Create(Address _, Entries after, boolean _) ->
-                List.of(
-                        new CreateFake(address, target(address, after), after),
-                        new ConfigureFake(address, target(address, after), objectName(address, after), after));
-            case Change.Update update ->
-                List.of(new ConfigureFake(
-                        address,
-                        target(address, update.after()),
-                        objectName(address, update.after()),
-                        RemovedFakeValues.desiredWithRemovals(update)));
-            case Change.Delete(Address _, Entries before, String _) ->
-                List.of(
-                        new ResetFake(address, target(address, before), objectName(address, before)),
-                        new RemoveFake(address, target(address, before), objectName(address, before)));
-            case Change.NoOp _, Change.Forget _, Change.Replace _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        Address address = create.address();
+        Entries after = create.after();
+        return List.of(
+                new CreateFake(address, target(address, after), after),
+                new ConfigureFake(address, target(address, after), objectName(address, after), after));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new ConfigureFake(
+                update.address(),
+                target(update.address(), update.after()),
+                objectName(update.address(), update.after()),
+                RemovedFakeValues.desiredWithRemovals(update)));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        Address address = delete.address();
+        Entries before = delete.before();
+        return List.of(
+                new ResetFake(address, target(address, before), objectName(address, before)),
+                new RemoveFake(address, target(address, before), objectName(address, before)));
     }
 
     /** An object whose {@code from} is the address of another object is updated when that object changes. */

@@ -47,14 +47,18 @@ public final class ArchiveType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new BuildArchive(create.address(), create.after(), false));
-            case Change.Update update -> rebuildSteps(update.address(), update.before(), update.after());
-            case Change.Replace replace -> rebuildSteps(replace.address(), replace.before(), replace.after());
-            case Change.Delete delete -> List.of(new RemoveArchive(delete.address(), delete.before()));
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new BuildArchive(create.address(), create.after(), false));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return rebuildSteps(update.address(), update.before(), update.after());
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new RemoveArchive(delete.address(), delete.before()));
     }
 
     /**

@@ -66,20 +66,13 @@ public final class EngineSteps {
 
     private EngineSteps() {}
 
-    static List<Step> of(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create(Address address, Entries after, boolean _) ->
-                provisionSteps(address, after, observedValues(context, address), ChangeScope.NEW);
-            case Change.Update update ->
-                updateSteps(update, dependentNodeAddress(context, update.address()), rollbackVersion(context, update));
-            case Change.Delete(Address address, Entries before, String _) -> removalSteps(address, before, context);
-            case Change.Replace replace -> {
-                List<Step> steps = new ArrayList<>(removalSteps(replace.address(), replace.before(), context));
-                steps.addAll(provisionSteps(replace.address(), replace.after(), Entries.NONE, ChangeScope.NEW));
-                yield steps;
-            }
-        };
+    static List<Step> create(Change.Create create, PlanContext context) {
+        return provisionSteps(
+                create.address(), create.after(), observedValues(context, create.address()), ChangeScope.NEW);
+    }
+
+    static List<Step> update(Change.Update update, PlanContext context) {
+        return updateSteps(update, dependentNodeAddress(context, update.address()), rollbackVersion(context, update));
     }
 
     /** Returns the top-level attribute that a difference belongs to. */
@@ -227,7 +220,7 @@ public final class EngineSteps {
                 .orElse("");
     }
 
-    private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
+    static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
         Address host = address.as("host");
         boolean reachable = context.observed(host) instanceof Observed.Present
                 && !(context.observed(address) instanceof Observed.Unreachable);

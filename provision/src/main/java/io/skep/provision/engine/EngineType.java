@@ -179,8 +179,18 @@ public final class EngineType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return EngineSteps.of(change, planContext);
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return EngineSteps.create(create, context);
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return EngineSteps.update(update, context);
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return EngineSteps.removalSteps(delete.address(), delete.before(), context);
     }
 
     /**

@@ -95,15 +95,18 @@ public final class FirewallType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new ConfigureFirewall(create.address(), create.after()));
-            case Change.Update update -> List.of(new ConfigureFirewall(update.address(), update.after()));
-            case Change.Delete delete -> List.of(removal(delete.address(), context));
-            case Change.Replace replace ->
-                List.of(removal(replace.address(), context), new ConfigureFirewall(replace.address(), replace.after()));
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new ConfigureFirewall(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new ConfigureFirewall(update.address(), update.after()));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(removal(delete.address(), context));
     }
 
     private static Step removal(Address address, PlanContext context) {

@@ -97,18 +97,21 @@ public final class MemberType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new AdmitMember(create.address(), create.after()));
-            case Change.Update update -> List.of(new AdmitMember(update.address(), update.after()));
-            // The replacement of a member alone must not cut off its running node.
-            case Change.Delete delete
-            when context.desiredAddresses(KIND).isEmpty() || keepsNode(delete.address(), context) -> List.of();
-            case Change.Delete delete -> List.of(new RevokeMember(delete.address()));
-            case Change.Replace replace ->
-                List.of(new RevokeMember(replace.address()), new AdmitMember(replace.address(), replace.after()));
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new AdmitMember(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new AdmitMember(update.address(), update.after()));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        // The replacement of a member alone must not cut off its running node.
+        return context.desiredAddresses(KIND).isEmpty() || keepsNode(delete.address(), context)
+                ? List.of()
+                : List.of(new RevokeMember(delete.address()));
     }
 
     private static boolean keepsNode(Address member, PlanContext context) {

@@ -11,7 +11,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,19 +62,18 @@ public final class AuthorityType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new CreateAuthority(create.address(), create.after()));
-            case Change.Update update -> List.of(new CreateAuthority(update.address(), update.after()));
-            case Change.Delete delete -> List.of(new RemoveAuthority(delete.address()));
-            case Change.Replace replace -> {
-                List<Step> steps = new ArrayList<>();
-                steps.add(new RemoveAuthority(replace.address()));
-                steps.add(new CreateAuthority(replace.address(), replace.after()));
-                yield steps;
-            }
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new CreateAuthority(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new CreateAuthority(update.address(), update.after()));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new RemoveAuthority(delete.address()));
     }
 
     /** Returns whether a change alters which CAs are trusted, in which case every certificate must be updated too. */

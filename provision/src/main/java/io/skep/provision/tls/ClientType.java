@@ -18,7 +18,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,20 +116,18 @@ public final class ClientType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new IssueClientCertificate(create.address(), create.after(), true));
-            case Change.Update update ->
-                List.of(new IssueClientCertificate(update.address(), update.after(), isRotation(update.differences())));
-            case Change.Delete delete -> List.of(new RemoveClient(delete.address()));
-            case Change.Replace replace -> {
-                List<Step> steps = new ArrayList<>();
-                steps.add(new RemoveClient(replace.address()));
-                steps.add(new IssueClientCertificate(replace.address(), replace.after(), true));
-                yield steps;
-            }
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new IssueClientCertificate(create.address(), create.after(), true));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new IssueClientCertificate(update.address(), update.after(), isRotation(update.differences())));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new RemoveClient(delete.address()));
     }
 
     private static boolean isRotation(List<Difference> differences) {

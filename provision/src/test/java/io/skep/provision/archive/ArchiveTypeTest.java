@@ -37,9 +37,9 @@ class ArchiveTypeTest {
         Entries after = spec("new.tar");
 
         assertThat(type.schema().attributes()).noneMatch(Attribute::replaces);
-        assertThat(type.planSteps(new Change.Update(WEB, before, after, List.of()), new EmptyPlanContext()))
+        assertThat(type.updateSteps(new Change.Update(WEB, before, after, List.of()), new EmptyPlanContext()))
                 .containsExactly(new RemoveArchive(WEB, before), new BuildArchive(WEB, after, false));
-        assertThat(type.planSteps(new Change.Update(WEB, before, before, List.of()), new EmptyPlanContext()))
+        assertThat(type.updateSteps(new Change.Update(WEB, before, before, List.of()), new EmptyPlanContext()))
                 .containsExactly(new BuildArchive(WEB, before, true));
     }
 

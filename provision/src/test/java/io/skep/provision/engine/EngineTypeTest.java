@@ -38,7 +38,7 @@ class EngineTypeTest {
 
     @Test
     void create_installs_configures_and_loads_images() {
-        List<Step> steps = type.planSteps(new Change.Create(ENGINE, SPEC, false), new StubPlanContext());
+        List<Step> steps = type.createSteps(new Change.Create(ENGINE, SPEC, false), new StubPlanContext());
 
         assertThat(steps)
                 .containsExactly(
@@ -69,7 +69,7 @@ class EngineTypeTest {
         assertThat(differences)
                 .containsExactly(
                         new Difference("preload", Values.text("web.tar"), Values.text("web.tar (rebuilt)"), false));
-        assertThat(type.planSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext()))
+        assertThat(type.updateSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext()))
                 .containsExactly(new PreloadImages(ENGINE, SPEC));
         assertThat(type.inducedDifferences(SPEC, new Change.Create(archive, archiveSpec, false)))
                 .hasSize(1);
@@ -87,7 +87,7 @@ class EngineTypeTest {
         StubPlanContext context =
                 new StubPlanContext().withObserved(ENGINE, new Observed.Present(observed, Entries.NONE));
 
-        assertThat(type.planSteps(new Change.Create(ENGINE, SPEC, true), context))
+        assertThat(type.createSteps(new Change.Create(ENGINE, SPEC, true), context))
                 .contains(new ConfigureEngine(ENGINE, SPEC, Entries.NONE.with("log_driver", Values.text("local"))));
     }
 
@@ -108,7 +108,7 @@ class EngineTypeTest {
                         .map(path -> new Difference(path, Value.NOTHING, Value.NOTHING, false))
                         .toList();
 
-        List<Step> steps = type.planSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext());
+        List<Step> steps = type.updateSteps(new Change.Update(ENGINE, SPEC, SPEC, differences), new StubPlanContext());
 
         assertThat(steps.stream().map(step -> step.getClass().getSimpleName()))
                 .containsExactly(expectedSteps.split(" "));
@@ -130,9 +130,9 @@ class EngineTypeTest {
                         ENGINE,
                         new Observed.Present(stopped, Entries.NONE.with("former_version", Values.text("19.03.1"))));
 
-        assertThat(type.planSteps(new Change.Update(ENGINE, older, desired, List.of(version)), fresh))
+        assertThat(type.updateSteps(new Change.Update(ENGINE, older, desired, List.of(version)), fresh))
                 .containsExactly(new InstallEngine(ENGINE, desired, "", "19.03.1"));
-        assertThat(type.planSteps(new Change.Update(ENGINE, stopped, desired, List.of(running)), resumed))
+        assertThat(type.updateSteps(new Change.Update(ENGINE, stopped, desired, List.of(running)), resumed))
                 .containsExactly(
                         new InstallEngine(ENGINE, desired, "", "19.03.1"),
                         new ConfigureEngine(ENGINE, desired, Entries.NONE));
@@ -146,10 +146,11 @@ class EngineTypeTest {
         Change.Update update = new Change.Update(
                 ENGINE, SPEC.with("users", twoUsers), SPEC.with("users", oneUser), List.of(userRemoved));
 
-        assertThat(type.planSteps(update, new StubPlanContext()))
+        assertThat(type.updateSteps(update, new StubPlanContext()))
                 .containsExactly(new UpdateDockerGroup(
                         ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE.with("users", twoUsers)));
-        assertThat(type.planSteps(new Change.Create(ENGINE, SPEC.with("users", oneUser), false), new StubPlanContext()))
+        assertThat(type.createSteps(
+                        new Change.Create(ENGINE, SPEC.with("users", oneUser), false), new StubPlanContext()))
                 .last()
                 .isEqualTo(new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", oneUser), Entries.NONE));
     }
@@ -175,7 +176,7 @@ class EngineTypeTest {
         Entries withoutPreload = SPEC.with("preload", Value.NOTHING);
         Difference preloadRemoved = new Difference("preload", SPEC.get("preload"), Value.NOTHING, false);
 
-        assertThat(type.planSteps(
+        assertThat(type.updateSteps(
                         new Change.Update(ENGINE, SPEC, withoutPreload, List.of(preloadRemoved)),
                         new StubPlanContext()))
                 .isEmpty();
@@ -185,9 +186,9 @@ class EngineTypeTest {
     void delete_removes_the_settings_from_a_host_that_remains() {
         StubPlanContext context = contextWithHost().withChange(new Change.Delete(HOST, hostSpec("generic"), "gone"));
 
-        assertThat(type.planSteps(new Change.Delete(ENGINE, SPEC, "gone"), context))
+        assertThat(type.deleteSteps(new Change.Delete(ENGINE, SPEC, "gone"), context))
                 .containsExactly(new UnconfigureEngine(ENGINE, SPEC));
-        assertThat(type.planSteps(new Change.Delete(ENGINE, SPEC, "gone"), contextWithHost()))
+        assertThat(type.deleteSteps(new Change.Delete(ENGINE, SPEC, "gone"), contextWithHost()))
                 .containsExactly(new UnconfigureEngine(ENGINE, SPEC));
     }
 
@@ -195,28 +196,25 @@ class EngineTypeTest {
     void delete_has_no_steps_if_the_host_is_destroyed_absent_or_unreachable() {
         Change.Delete delete = new Change.Delete(ENGINE, SPEC, "gone");
 
-        assertThat(type.planSteps(
+        assertThat(type.deleteSteps(
                         delete, contextWithHost().withChange(new Change.Delete(HOST, hostSpec("lab"), "gone"))))
                 .isEmpty();
-        assertThat(type.planSteps(
+        assertThat(type.deleteSteps(
                         delete,
                         contextWithHost()
                                 .withChange(new Change.Replace(HOST, hostSpec("lab"), hostSpec("lab"), List.of()))))
                 .isEmpty();
-        assertThat(type.planSteps(delete, new StubPlanContext())).isEmpty();
-        assertThat(type.planSteps(
+        assertThat(type.deleteSteps(delete, new StubPlanContext())).isEmpty();
+        assertThat(type.deleteSteps(
                         delete, new StubPlanContext().withObserved(HOST, new Observed.Unreachable("no route"))))
                 .isEmpty();
-        assertThat(type.planSteps(delete, contextWithHost().withObserved(ENGINE, new Observed.Unreachable("no route"))))
+        assertThat(type.deleteSteps(
+                        delete, contextWithHost().withObserved(ENGINE, new Observed.Unreachable("no route"))))
                 .isEmpty();
     }
 
     @Test
-    void no_op_and_forget_have_no_steps() {
-        assertThat(type.planSteps(new Change.NoOp(ENGINE), new StubPlanContext()))
-                .isEmpty();
-        assertThat(type.planSteps(new Change.Forget(ENGINE, "gone"), new StubPlanContext()))
-                .isEmpty();
+    void the_schema_has_observed_attributes_and_no_profile() {
         assertThat(type.kind()).isEqualTo("engine");
         assertThat(type.schema().attribute("running")).isPresent();
         assertThat(type.schema().attribute("profile")).isEmpty();

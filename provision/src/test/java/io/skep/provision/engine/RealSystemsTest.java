@@ -62,7 +62,7 @@ class RealSystemsTest {
             FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);
             assertThat(HostFacts.of(connection).init()).isEqualTo(init);
 
-            run(context, TYPE.planSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
+            run(context, TYPE.createSteps(new Change.Create(ENGINE, spec, false), new StubPlanContext()));
 
             assertThat(host.exec(RUN_CONTAINER)).isEqualTo("it runs");
             assertThat(host.exec("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))

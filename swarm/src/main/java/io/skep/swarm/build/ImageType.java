@@ -246,18 +246,24 @@ public final class ImageType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        Address address = change.address();
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return buildSteps(create.address(), create.after(), context);
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return buildSteps(update.address(), update.after(), context);
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        // The build that a replacement supersedes stays for a rollback.
+        return delete.isDeposed() ? List.of() : List.of(new RemoveImage(delete.address(), delete.before()));
+    }
+
+    private static List<Step> buildSteps(Address address, Entries spec, PlanContext context) {
         ImageOutputs built = ImageOutputs.of(context.observed(address));
-        Change planned = context.change(address);
-        return switch (change) {
-            case Change.Create _, Change.Update _, Change.Replace _ ->
-                List.of(new BuildImage(address, desiredSpec(change), built.values(), built.revisionAfter(planned)));
-            // The build that a replacement supersedes stays for a rollback.
-            case Change.Delete delete ->
-                delete.isDeposed() ? List.of() : List.of(new RemoveImage(address, delete.before()));
-            case Change.NoOp _, Change.Forget _ -> List.of();
-        };
+        return List.of(new BuildImage(address, spec, built.values(), built.revisionAfter(context.change(address))));
     }
 
     @Override

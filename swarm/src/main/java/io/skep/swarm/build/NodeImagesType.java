@@ -158,17 +158,21 @@ public final class NodeImagesType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> List.of(new CopyImages(address, after));
-            case Change.Update update -> List.of(new CopyImages(update.address(), update.after()));
-            case Change.Delete(Address address, Entries _, String _) ->
-                // An engine that is down must not keep its host from being destroyed.
-                context.observed(address) instanceof Observed.Present
-                        ? List.of(new RemoveNodeImages(address))
-                        : List.of();
-            case Change.Replace _, Change.NoOp _, Change.Forget _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new CopyImages(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new CopyImages(update.address(), update.after()));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        // An engine that is down must not keep its host from being destroyed.
+        return context.observed(delete.address()) instanceof Observed.Present
+                ? List.of(new RemoveNodeImages(delete.address()))
+                : List.of();
     }
 
     @Override

@@ -206,22 +206,23 @@ public final class SwarmType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> createSteps(address, after, context);
-            case Change.Update(Address address, Entries _, Entries after, var differences) ->
-                List.of(new UpdateSwarm(address, after, SwarmDocument.removals(differences)));
-            case Change.Delete(Address address, Entries _, String _) -> List.of(new DissolveSwarm(address));
-            // ForbidSwarmReplacement rejects a replacement: a swarm is never recreated while services run in it.
-            case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new UpdateSwarm(update.address(), update.after(), SwarmDocument.removals(update.differences())));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new DissolveSwarm(delete.address()));
     }
 
     /**
      * Returns the steps that create the swarm. A swarm that an interrupted run initialized is kept. If its host is no
      * longer meant to be a node, that swarm is dissolved and a new one is initialized.
      */
-    private static List<Step> createSteps(Address address, Entries after, PlanContext context) {
+    @Override
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        Address address = create.address();
+        Entries after = create.after();
         Optional<Address> initializedOn = Cluster.initializedOn(context);
         Optional<Address> retainedHost =
                 initializedOn.filter(host -> context.desiredAddresses("node").contains(host.as("node")));

@@ -116,26 +116,26 @@ public final class LegacyType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) ->
-                runSteps(address, after, LegacyRole.of(after));
-            case Change.Update(Address address, Entries before, Entries after, List<Difference> differences) -> {
-                List<LegacyRole> desired = LegacyRole.of(after);
-                List<Step> steps = new ArrayList<>();
-                LegacyRole.of(before).stream()
-                        .filter(role -> !desired.contains(role))
-                        .forEach(role -> steps.add(new RemoveLegacyContainer(address, role.keyword())));
-                steps.addAll(runSteps(address, after, affectedRoles(desired, differences)));
-                yield steps;
-            }
-            case Change.Delete(Address address, Entries before, String _) ->
-                LegacyRole.of(before).stream()
-                        .<Step>map(role -> new RemoveLegacyContainer(address, role.keyword()))
-                        .toList();
-            // The planner requests the delete and the create of a replacement separately.
-            case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return runSteps(create.address(), create.after(), LegacyRole.of(create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        List<LegacyRole> desired = LegacyRole.of(update.after());
+        List<Step> steps = new ArrayList<>();
+        LegacyRole.of(update.before()).stream()
+                .filter(role -> !desired.contains(role))
+                .forEach(role -> steps.add(new RemoveLegacyContainer(update.address(), role.keyword())));
+        steps.addAll(runSteps(update.address(), update.after(), affectedRoles(desired, update.differences())));
+        return steps;
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return LegacyRole.of(delete.before()).stream()
+                .<Step>map(role -> new RemoveLegacyContainer(delete.address(), role.keyword()))
+                .toList();
     }
 
     private static List<Step> runSteps(Address address, Entries spec, List<LegacyRole> roles) {

@@ -89,18 +89,21 @@ public final class ConfigNetworkType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext plan) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> createSteps(address, after);
-            case Change.Update(Address address, Entries before, Entries after, var _) -> {
-                List<Step> steps = new ArrayList<>(removeSteps(address, withDroppedHosts(before, after), plan));
-                steps.addAll(createSteps(address, after));
-                yield steps;
-            }
-            case Change.Delete(Address address, Entries before, String _) -> removeSteps(address, before, plan);
-            // The planner passes the delete and the create of a replacement as separate changes.
-            case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return createSteps(create.address(), create.after());
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        List<Step> steps = new ArrayList<>(
+                removeSteps(update.address(), withDroppedHosts(update.before(), update.after()), context));
+        steps.addAll(createSteps(update.address(), update.after()));
+        return steps;
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return removeSteps(delete.address(), delete.before(), context);
     }
 
     private static List<Step> createSteps(Address address, Entries spec) {

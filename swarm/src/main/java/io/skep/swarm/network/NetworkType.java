@@ -132,15 +132,19 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateNetwork(address, after));
-            case Change.Delete delete -> removeSteps(delete, context);
-            // The planner passes the delete and the create of a replacement as separate changes.
-            case Change.Replace _ -> List.of();
-            // Every attribute forces replacement, so there is no in-place update.
-            case Change.Update _, Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new CreateNetwork(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        // Every attribute forces replacement, so there is no in-place update.
+        return List.of();
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return removeSteps(delete, context);
     }
 
     private static List<Step> removeSteps(Change.Delete delete, PlanContext context) {

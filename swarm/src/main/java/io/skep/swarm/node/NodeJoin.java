@@ -59,13 +59,6 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         return steps;
     }
 
-    /** Returns the steps for a node that rejoins after its previous membership has ended. */
-    List<Step> rejoinSteps() {
-        List<Step> steps = new ArrayList<>(joinSteps());
-        steps.addAll(stepsAfterLastJoin());
-        return steps;
-    }
-
     private List<Step> joinSteps() {
         List<Step> steps = new ArrayList<>(
                 List.of(new JoinNode(address, desired), new ApplyNodeSettings(address, desired, Entries.NONE)));

@@ -217,22 +217,20 @@ public final class NodeType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext context) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) ->
-                new NodeJoin(address, after, context).steps();
-            case Change.Update update -> new NodeUpdate(update, context).steps(engineChecks.apply(update.address()));
-            case Change.Replace replace -> {
-                List<Step> steps = new ArrayList<>(removalSteps(replace.address(), replace.before(), context));
-                steps.addAll(new NodeJoin(replace.address(), replace.after(), context).rejoinSteps());
-                yield steps;
-            }
-            case Change.Delete(Address address, Entries before, String _) ->
-                context.observed(address) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
-                        ? List.of(new RemoveBrokenJoin(address))
-                        : removalSteps(address, before, context);
-            case Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return new NodeJoin(create.address(), create.after(), context).steps();
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return new NodeUpdate(update, context).steps(engineChecks.apply(update.address()));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return context.observed(delete.address()) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
+                ? List.of(new RemoveBrokenJoin(delete.address()))
+                : removalSteps(delete.address(), delete.before(), context);
     }
 
     private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {

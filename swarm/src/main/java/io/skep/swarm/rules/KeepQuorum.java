@@ -33,9 +33,11 @@ public final class KeepQuorum implements OrderRule {
                         reachableManagers.contains(left.first().step().address()),
                         reachableManagers.contains(right.first().step().address())))
                 // Removals wait only for the first step of a node that is already a manager, which adds the node to the
-                // state.
+                // state. A replaced manager is back only once it has its labels and availability.
                 .map(addition ->
                         reachableManagers.contains(addition.first().step().address())
+                                        && !demotedManagers.contains(
+                                                addition.first().step().address())
                                 ? new StepRange(addition.first(), addition.first())
                                 : addition)
                 .toList();

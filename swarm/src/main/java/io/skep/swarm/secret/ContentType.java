@@ -154,20 +154,24 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateContent(address, after));
-            case Change.Update(Address address, Entries _, Entries after, var differences) ->
-                List.of(new LabelContent(address, after, OwnerLabels.removedLabels(differences)));
-            case Change.Delete(Address address, Entries _, String _) ->
-                List.of(
-                        planContext.change(address) instanceof Change.Delete
-                                        || planContext.spec(address).isEmpty()
-                                ? new RemoveContent(address)
-                                : new RemoveDeposedContent(address));
-            // The planner requests the delete and the create of a replacement separately.
-            case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(new CreateContent(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(
+                new LabelContent(update.address(), update.after(), OwnerLabels.removedLabels(update.differences())));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        Address address = delete.address();
+        return List.of(
+                context.change(address) instanceof Change.Delete
+                                || context.spec(address).isEmpty()
+                        ? new RemoveContent(address)
+                        : new RemoveDeposedContent(address));
     }
 
     @Override

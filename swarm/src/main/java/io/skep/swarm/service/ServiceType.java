@@ -190,27 +190,28 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) ->
-                List.of(new CreateService(address, after), new ConvergeService(address, after));
-            case Change.Update(Address address, Entries _, Entries after, var differences) -> {
-                List<Step> steps = new ArrayList<>(List.of(
-                        new UpdateService(address, after, RemovedFields.of(differences)),
-                        new ConvergeService(address, after)));
-                if (ImageType.isUsedBy(after)) {
-                    steps.add(new PruneImages(address, Entries.NONE.with("image", after.get("image"))));
-                }
-                yield steps;
-            }
-            case Change.Replace replace ->
-                List.of(
-                        new RemoveService(replace.address()),
-                        new CreateService(replace.address(), replace.after()),
-                        new ConvergeService(replace.address(), replace.after()));
-            case Change.Delete(Address address, Entries _, String _) -> List.of(new RemoveService(address));
-            case Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return List.of(
+                new CreateService(create.address(), create.after()),
+                new ConvergeService(create.address(), create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        Address address = update.address();
+        Entries after = update.after();
+        List<Step> steps = new ArrayList<>(List.of(
+                new UpdateService(address, after, RemovedFields.of(update.differences())),
+                new ConvergeService(address, after)));
+        if (ImageType.isUsedBy(after)) {
+            steps.add(new PruneImages(address, Entries.NONE.with("image", after.get("image"))));
+        }
+        return steps;
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new RemoveService(delete.address()));
     }
 
     @Override

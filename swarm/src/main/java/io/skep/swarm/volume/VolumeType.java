@@ -93,18 +93,19 @@ public final class VolumeType implements ResourceType {
     }
 
     @Override
-    public List<Step> planSteps(Change change, PlanContext planContext) {
-        return switch (change) {
-            case Change.Create(Address address, Entries after, boolean resumed) ->
-                resumed
-                        ? List.of(new CreateVolume(address, after), new UpdateVolume(address, after))
-                        : List.of(new CreateVolume(address, after));
-            case Change.Update(Address address, Entries _, Entries after, var _) ->
-                List.of(new UpdateVolume(address, after));
-            case Change.Delete(Address address, Entries _, String _) -> List.of(new RemoveVolume(address));
-            // The planner requests the delete and the create of a replacement separately.
-            case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
-        };
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        Step step = new CreateVolume(create.address(), create.after());
+        return create.resumed() ? List.of(step, new UpdateVolume(create.address(), create.after())) : List.of(step);
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(new UpdateVolume(update.address(), update.after()));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new RemoveVolume(delete.address()));
     }
 
     @Override

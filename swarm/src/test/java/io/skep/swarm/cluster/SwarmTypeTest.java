@@ -67,7 +67,7 @@ class SwarmTypeTest {
                 .withDesired(Address.of("node", "a"), Fleet.spec("worker"))
                 .withDesired(Address.of("node", "c"), Fleet.spec("manager"))
                 .withDesired(Address.of("node", "b"), Fleet.spec("manager"));
-        assertThat(new SwarmType().planSteps(new Change.Create(Cluster.ADDRESS, SPEC, false), planContext))
+        assertThat(new SwarmType().createSteps(new Change.Create(Cluster.ADDRESS, SPEC, false), planContext))
                 .containsExactly(new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
     }
 
@@ -77,14 +77,14 @@ class SwarmTypeTest {
         FakePlanContext planContext = new FakePlanContext()
                 .withObserved(Cluster.ADDRESS, new Observed.Present(SPEC, outputs))
                 .withDesired(Address.of("node", "b"), Fleet.spec("manager"));
-        Change create = new Change.Create(Cluster.ADDRESS, SPEC, true);
+        Change.Create create = new Change.Create(Cluster.ADDRESS, SPEC, true);
 
-        assertThat(new SwarmType().planSteps(create, planContext))
+        assertThat(new SwarmType().createSteps(create, planContext))
                 .containsExactly(
                         new DissolveSwarm(Cluster.ADDRESS),
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
         assertThat(new SwarmType()
-                        .planSteps(create, planContext.withDesired(Address.of("node", "a"), Fleet.spec("worker"))))
+                        .createSteps(create, planContext.withDesired(Address.of("node", "a"), Fleet.spec("worker"))))
                 .containsExactly(
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE),
                         new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE));
@@ -132,8 +132,8 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a");
         fleet.context.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
         for (int attempt = 0; attempt < 2; attempt++) {
-            fleet.context.run(
-                    fleet.swarm.planSteps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
+            fleet.context.run(fleet.swarm.deleteSteps(
+                    new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
         }
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
         assertThat(fleet.engine("a").writes()).containsExactly("POST /swarm/init", "POST /swarm/leave");

@@ -79,9 +79,9 @@ class SwarmLabTest {
         FakePlanContext plan =
                 new FakePlanContext().withDesired(A, spec("manager")).withDesired(B, spec("worker"));
 
-        context.run(swarm.planSteps(new Change.Create(SWARM, swarmSpec, false), plan));
+        context.run(swarm.createSteps(new Change.Create(SWARM, swarmSpec, false), plan));
         for (Address address : List.of(A, B, C)) {
-            context.run(node.planSteps(new Change.Create(address, desiredSpec(address), false), plan));
+            context.run(node.createSteps(new Change.Create(address, desiredSpec(address), false), plan));
         }
 
         String nodes = hosts.get("a")
@@ -109,7 +109,7 @@ class SwarmLabTest {
                 .containsEntry("size", "huge")
                 .containsEntry("theirs", "1");
 
-        context.run(node.planSteps(
+        context.run(node.updateSteps(
                 new Change.Update(B, drifted.values(), desiredSpec(B), List.of()), new FakePlanContext()));
         Observed.Present reverted = (Observed.Present) context.connectReadOnly(node, B, Optional.of(desiredSpec(B)));
         assertThat(Values.textMapOf(reverted.values(), "labels"))
@@ -120,8 +120,8 @@ class SwarmLabTest {
     @Test
     @Order(3)
     void creates_a_network_once_and_reads_back_its_spec() throws Exception {
-        context.run(network.planSteps(new Change.Create(NET, networkSpec(), false), new FakePlanContext()));
-        context.run(network.planSteps(new Change.Create(NET, networkSpec(), true), new FakePlanContext()));
+        context.run(network.createSteps(new Change.Create(NET, networkSpec(), false), new FakePlanContext()));
+        context.run(network.createSteps(new Change.Create(NET, networkSpec(), true), new FakePlanContext()));
 
         assertNoDrift(network, NET, networkSpec());
         assertThat(hosts.get("a")
@@ -135,7 +135,7 @@ class SwarmLabTest {
     @Order(4)
     void a_service_converges_and_matches_its_spec() throws Exception {
         Entries spec = serviceSpec("busybox:1", 3);
-        context.run(service.planSteps(new Change.Create(WEB, spec, false), new FakePlanContext()));
+        context.run(service.createSteps(new Change.Create(WEB, spec, false), new FakePlanContext()));
 
         assertNoDrift(service, WEB, spec);
         assertThat(countRunningTasks("web")).isEqualTo(3);
@@ -185,7 +185,7 @@ class SwarmLabTest {
         Address bad = Address.of("service", "bad");
         Entries spec = serviceSpec("nothere:9", 2);
         assertThatThrownBy(() ->
-                        context.run(service.planSteps(new Change.Create(bad, spec, false), new FakePlanContext())))
+                        context.run(service.createSteps(new Change.Create(bad, spec, false), new FakePlanContext())))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("No such image: nothere:9")
                 .hasMessageContaining("skep-swarm-test-")
@@ -197,8 +197,8 @@ class SwarmLabTest {
     void reports_a_service_with_no_suitable_node() {
         Address nowhere = Address.of("service", "nowhere");
         Entries spec = serviceSpec("busybox:1", 1).with("constraints", Values.texts(List.of("node.labels.size==tiny")));
-        assertThatThrownBy(() ->
-                        context.run(service.planSteps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
+        assertThatThrownBy(() -> context.run(
+                        service.createSteps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
                 .hasMessageContaining("no suitable node (scheduling constraints not satisfied on 3 nodes)");
     }
 
@@ -210,7 +210,7 @@ class SwarmLabTest {
                 .with("mode", Values.text("global"))
                 .with("replicas", Value.NOTHING)
                 .with("constraints", Values.texts(List.of("node.role==worker")));
-        context.run(service.planSteps(new Change.Create(everywhere, spec, false), new FakePlanContext()));
+        context.run(service.createSteps(new Change.Create(everywhere, spec, false), new FakePlanContext()));
 
         assertNoDrift(service, everywhere, spec);
         assertThat(countRunningTasks("everywhere")).isEqualTo(2);
@@ -220,10 +220,10 @@ class SwarmLabTest {
     @Order(11)
     void removes_services_and_then_the_network() throws Exception {
         for (String name : List.of("web", "bad", "nowhere", "everywhere")) {
-            context.run(service.planSteps(
+            context.run(service.deleteSteps(
                     new Change.Delete(Address.of("service", name), Entries.NONE, "gone"), new FakePlanContext()));
         }
-        context.run(network.planSteps(new Change.Delete(NET, Entries.NONE, "gone"), new FakePlanContext()));
+        context.run(network.deleteSteps(new Change.Delete(NET, Entries.NONE, "gone"), new FakePlanContext()));
 
         assertThat(hosts.get("a").sh("docker service ls -q").stdout()).isBlank();
         for (DockerHost host : hosts.values()) {
@@ -252,7 +252,7 @@ class SwarmLabTest {
     void the_only_manager_is_not_demoted() {
         FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
         assertThatThrownBy(() -> context.run(
-                        node.planSteps(new Change.Update(A, desiredSpec(A), spec("worker"), List.of()), plan)))
+                        node.updateSteps(new Change.Update(A, desiredSpec(A), spec("worker"), List.of()), plan)))
                 .hasMessageContaining("Cannot demote a: it is the only manager");
     }
 
@@ -265,7 +265,7 @@ class SwarmLabTest {
         assertThat(Values.boolOf(observed.values(), "joined")).contains(false);
 
         FakePlanContext plan = new FakePlanContext().withDesired(A, spec("manager"));
-        context.run(node.planSteps(new Change.Delete(C, observed.values(), "its host is gone"), plan));
+        context.run(node.deleteSteps(new Change.Delete(C, observed.values(), "its host is gone"), plan));
 
         assertThat(hosts.get("a").sh("docker node ls --format '{{.Hostname}}'").stdout())
                 .doesNotContain("skep-swarm-test-c");
@@ -275,8 +275,8 @@ class SwarmLabTest {
     @Order(15)
     void destroys_the_swarm_and_forces_the_last_manager_to_leave() throws Exception {
         for (Address address : List.of(B, A)) {
-            context.run(
-                    node.planSteps(new Change.Delete(address, desiredSpec(address), "destroy"), new FakePlanContext()));
+            context.run(node.deleteSteps(
+                    new Change.Delete(address, desiredSpec(address), "destroy"), new FakePlanContext()));
         }
         for (String name : List.of("a", "b")) {
             assertThat(hosts.get(name)
@@ -293,12 +293,13 @@ class SwarmLabTest {
         Observed.Present before =
                 (Observed.Present) context.connectReadOnly(node, address, Optional.of(desiredSpec(address)));
         Entries after = desiredSpec(address).with("role", Values.text(role));
-        context.run(node.planSteps(new Change.Update(address, before.values(), after, List.of()), plan));
+        context.run(node.updateSteps(new Change.Update(address, before.values(), after, List.of()), plan));
     }
 
     private void update(Entries spec) throws Exception {
         Observed.Present before = (Observed.Present) context.connectReadOnly(service, WEB, Optional.of(spec));
-        context.run(service.planSteps(new Change.Update(WEB, before.values(), spec, List.of()), new FakePlanContext()));
+        context.run(
+                service.updateSteps(new Change.Update(WEB, before.values(), spec, List.of()), new FakePlanContext()));
         assertNoDrift(service, WEB, spec);
     }
 

@@ -353,10 +353,10 @@ class LegacyLifecycleTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.planSteps(new Change.Create(A, spec, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(A, spec, false), new FakePlanContext());
     }
 
     private List<Step> delete(Entries spec) {
-        return type.planSteps(new Change.Delete(A, spec, "gone"), new FakePlanContext());
+        return type.deleteSteps(new Change.Delete(A, spec, "gone"), new FakePlanContext());
     }
 }

@@ -94,7 +94,7 @@ class NodeAddressesTest {
         Entries spec = Fleet.spec("worker").overlaidWith(Values.textEntries(Map.of("data_path_addr", "eth1")));
         fleet.formSwarm("a=manager");
         fleet.context.run(
-                fleet.node.planSteps(new Change.Create(Fleet.node("b"), spec, false), Fleet.planKeepingSwarm()));
+                fleet.node.createSteps(new Change.Create(Fleet.node("b"), spec, false), Fleet.planKeepingSwarm()));
         assertThat(fleet.engine("b").requests()).anyMatch(request -> request.contains("\"DataPathAddr\":\"10.9.0.4\""));
         assertThat(fleet.context.connectReadOnly(fleet.node, Fleet.node("b"), Optional.of(spec)))
                 .isInstanceOfSatisfying(

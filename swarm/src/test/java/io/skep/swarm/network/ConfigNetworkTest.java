@@ -102,12 +102,12 @@ class ConfigNetworkTest {
     void updates_hosts_in_place_and_skips_removal_from_a_destroyed_host() throws Exception {
         run(new Change.Create(LAN, SPEC, false));
         Entries moved = SPEC.with("hosts", Values.texts(List.of("b", "c")));
-        Change update = new Change.Update(LAN, SPEC, moved, List.of());
+        Change.Update update = new Change.Update(LAN, SPEC, moved, List.of());
 
         FakePlanContext destroyingHost =
                 new FakePlanContext().withChange(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
-        assertThat(type.planSteps(update, destroyingHost)).noneMatch(RemoveConfigNetwork.class::isInstance);
-        List<Step> steps = type.planSteps(update, new FakePlanContext());
+        assertThat(type.updateSteps(update, destroyingHost)).noneMatch(RemoveConfigNetwork.class::isInstance);
+        List<Step> steps = type.updateSteps(update, new FakePlanContext());
         assertThat(steps)
                 .extracting(Step::title)
                 .containsExactly(
@@ -144,14 +144,16 @@ class ConfigNetworkTest {
                 .isEqualTo("{\"Name\":\"front\",\"CheckDuplicate\":true,\"Driver\":\"macvlan\",\"Scope\":\"swarm\","
                         + "\"ConfigFrom\":{\"Network\":\"lan\"}}");
         fleet.context.addOutputs(NET, Entries.NONE);
-        List<Step> create = networks.planSteps(new Change.Create(NET, CONFIG_FROM_SPEC, false), new FakePlanContext());
+        List<Step> create =
+                networks.createSteps(new Change.Create(NET, CONFIG_FROM_SPEC, false), new FakePlanContext());
         fleet.context.run(create);
 
         assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC)))
                 .isInstanceOf(Observed.Present.class);
         fleet.context.run(create);
         assertThat(fleet.swarmOf("a").objects("networks")).hasSize(1);
-        fleet.context.run(networks.planSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
+        fleet.context.run(
+                networks.deleteSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }
 
@@ -167,7 +169,8 @@ class ConfigNetworkTest {
         fleet.context.addOutputs(NET, Entries.NONE);
         assertThat(fleet.context.connectReadOnly(networks, NET, Optional.of(CONFIG_FROM_SPEC)))
                 .isInstanceOf(Observed.Present.class);
-        fleet.context.run(networks.planSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
+        fleet.context.run(
+                networks.deleteSteps(new Change.Delete(NET, CONFIG_FROM_SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }
 
@@ -196,8 +199,16 @@ class ConfigNetworkTest {
         return new Resource(Address.parse(address), spec, new TreeSet<>(), "main.hcl:1:1");
     }
 
-    private void run(Change change) throws Exception {
-        fleet.context.run(type.planSteps(change, new FakePlanContext()));
+    private void run(Change.Create change) throws Exception {
+        fleet.context.run(type.createSteps(change, new FakePlanContext()));
+    }
+
+    private void run(Change.Update change) throws Exception {
+        fleet.context.run(type.updateSteps(change, new FakePlanContext()));
+    }
+
+    private void run(Change.Delete change) throws Exception {
+        fleet.context.run(type.deleteSteps(change, new FakePlanContext()));
     }
 
     private Observed refresh() throws Exception {

@@ -113,7 +113,7 @@ class NetworkLifecycleTest {
                 .isInstanceOf(Observed.Present.class)
                 .isEqualTo(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC)));
         assertThat(fleet.engine("a").writes()).hasSize(writes);
-        fleet.context.run(type.planSteps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext()));
+        fleet.context.run(type.deleteSteps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext()));
         assertThat(fleet.context.connectReadOnly(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Absent.class);
     }
 
@@ -187,10 +187,10 @@ class NetworkLifecycleTest {
     }
 
     private List<Step> create() {
-        return type.planSteps(new Change.Create(NET, SPEC, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(NET, SPEC, false), new FakePlanContext());
     }
 
     private List<Step> delete() {
-        return type.planSteps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext());
+        return type.deleteSteps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext());
     }
 }

@@ -108,7 +108,7 @@ class NetworkOptionsTest {
         Entries observed = ((Observed.Present) fleet.context.connectReadOnly(type, NET, Optional.of(spec))).values();
         assertThat(observed.get("ingress")).isEqualTo(Values.bool(true));
 
-        List<Step> removal = type.planSteps(new Change.Delete(NET, observed, "gone"), new FakePlanContext());
+        List<Step> removal = type.deleteSteps(new Change.Delete(NET, observed, "gone"), new FakePlanContext());
         fleet.context.run(removal);
         fleet.context.run(removal);
         assertThat(fleet.swarmOf("a").ingress().orElseThrow().path("Name").asString(""))
@@ -135,7 +135,7 @@ class NetworkOptionsTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.planSteps(new Change.Create(NET, spec, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(NET, spec, false), new FakePlanContext());
     }
 
     private static Entries pool(String subnet) {

@@ -110,14 +110,14 @@ class NetworkReplacementTest {
 
         FakePlanContext destroyFirst =
                 new FakePlanContext().withChange(new Change.Replace(NET, before, ATTACHABLE, List.of()));
-        assertThat(type.planSteps(delete, destroyFirst)).containsExactly(new RemoveNetwork(NET));
+        assertThat(type.deleteSteps(delete, destroyFirst)).containsExactly(new RemoveNetwork(NET));
         FakePlanContext deposedOnly = new FakePlanContext().withDesired(NET, ATTACHABLE);
-        assertThat(type.planSteps(delete, deposedOnly))
+        assertThat(type.deleteSteps(delete, deposedOnly))
                 .containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
         FakePlanContext deposedAndReplaced = new FakePlanContext()
                 .withChange(new Change.Replace(
                         NET, before.with("subnet", Values.text("10.8.0.0/24")), ATTACHABLE, List.of()));
-        assertThat(type.planSteps(delete, deposedAndReplaced))
+        assertThat(type.deleteSteps(delete, deposedAndReplaced))
                 .containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
     }
 
@@ -131,11 +131,11 @@ class NetworkReplacementTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.planSteps(new Change.Create(NET, spec, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(NET, spec, false), new FakePlanContext());
     }
 
     private List<Step> removalSteps(Entries before) {
-        return type.planSteps(
+        return type.deleteSteps(
                 new Change.Delete(NET, before, "it was replaced"), new FakePlanContext().withDesired(NET, ATTACHABLE));
     }
 

@@ -152,7 +152,7 @@ class LocalStatesTest {
 
     @Test
     void an_engine_change_is_followed_by_unlocking_its_manager() {
-        Change engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
+        Change.Update engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
         NodeType node = new NodeType(_ -> List.of());
         var following = node.inducedDifferences(UNLOCKED, engine);
 
@@ -160,7 +160,7 @@ class LocalStatesTest {
         assertThat(node.inducedDifferences(UNLOCKED, new Change.NoOp(Address.of("engine", "b"))))
                 .isEmpty();
         Observed swarm = new Observed.Present(Entries.NONE.with("autolock", Values.bool(true)), Entries.NONE);
-        assertThat(node.planSteps(
+        assertThat(node.updateSteps(
                         new Change.Update(B, UNLOCKED, UNLOCKED, following),
                         Fleet.planKeepingSwarm().withObserved(Cluster.ADDRESS, swarm)))
                 .first()
@@ -297,8 +297,8 @@ class LocalStatesTest {
                 .withChange(new Change.Create(B, worker, false))
                 .withChange(new Change.Create(C, worker, false));
         NodeType type = new NodeType(_ -> List.of());
-        List<Step> first = type.planSteps(planContext.change(B), planContext);
-        List<Step> last = type.planSteps(planContext.change(C), planContext);
+        List<Step> first = type.createSteps((Change.Create) planContext.change(B), planContext);
+        List<Step> last = type.createSteps((Change.Create) planContext.change(C), planContext);
 
         assertThat(first).noneMatch(RotateJoinTokens.class::isInstance);
         assertThat(last).last().isEqualTo(new RotateJoinTokens(C));
@@ -320,7 +320,6 @@ class LocalStatesTest {
     }
 
     private static void replace(Fleet fleet, Address node, Entries spec) throws Exception {
-        fleet.context.run(
-                fleet.node.planSteps(new Change.Replace(node, spec, spec, List.of()), Fleet.planKeepingSwarm()));
+        fleet.replace(node, spec, spec);
     }
 }

@@ -44,18 +44,18 @@ class NodeLifecycleTest {
                 .withObserved(Fleet.node("a"), new Observed.Present(Fleet.spec("manager"), Entries.NONE));
 
         assertThat(new NodeType(_ -> List.of())
-                        .planSteps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planContext))
+                        .createSteps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planContext))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "DemoteNode", "ApplyNodeSettings");
         assertThat(new NodeType(_ -> List.of())
-                        .planSteps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planContext))
+                        .createSteps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planContext))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "ApplyNodeSettings");
     }
 
     @Test
     void a_manager_is_demoted_before_its_engine_is_changed() {
-        Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
+        Change.Update engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
 
         assertThat(new NodeType(_ -> List.of())
@@ -63,10 +63,10 @@ class NodeLifecycleTest {
                                 demotion, engine, Fleet.planKeepingSwarm().withChange(engine)))
                 .containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
         assertThat(new NodeType(_ -> List.of())
-                        .planSteps(demotion, Fleet.planKeepingSwarm().withChange(engine)))
+                        .updateSteps(demotion, Fleet.planKeepingSwarm().withChange(engine)))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("ApplyNodeSettings");
-        assertThat(new NodeType(_ -> List.of()).planSteps(demotion, Fleet.planKeepingSwarm()))
+        assertThat(new NodeType(_ -> List.of()).updateSteps(demotion, Fleet.planKeepingSwarm()))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("DemoteNode", "ApplyNodeSettings");
     }
@@ -151,7 +151,7 @@ class NodeLifecycleTest {
 
         List<Difference> differences =
                 List.of(new Difference("labels[\"old\"]", Values.text("x"), Value.NOTHING, false));
-        fleet.context.run(fleet.node.planSteps(
+        fleet.context.run(fleet.node.updateSteps(
                 new Change.Update(A, before, Fleet.spec("manager"), differences), Fleet.planKeepingSwarm()));
 
         Entries after = ((Observed.Present) fleet.readNode(A, "manager")).values();
@@ -252,8 +252,7 @@ class NodeLifecycleTest {
         fleet.engine("b").member().setMembership("inactive", "", null);
         Observed.Present observed = (Observed.Present) fleet.readNode(B, "worker");
 
-        fleet.context.run(fleet.node.planSteps(
-                new Change.Replace(B, observed.values(), Fleet.spec("worker"), List.of()), Fleet.planKeepingSwarm()));
+        fleet.replace(B, observed.values(), Fleet.spec("worker"));
 
         assertThat(fleet.swarmOf("a").objects("nodes"))
                 .hasSize(2)
@@ -308,7 +307,7 @@ class NodeLifecycleTest {
 
     @Test
     void an_unstored_node_is_identified_or_demoted_before_its_engine_is_changed() {
-        Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
+        Change.Update engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         FakePlanContext planContext =
                 Fleet.planKeepingSwarm().withChange(new Change.Create(A, Fleet.spec("manager"), true));
         NodeType node = new NodeType(_ -> List.of());
@@ -379,7 +378,7 @@ class NodeLifecycleTest {
     void the_swarm_ends_when_its_last_manager_leaves() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         for (String member : List.of("b=worker", "a=manager")) {
-            fleet.context.run(fleet.node.planSteps(
+            fleet.context.run(fleet.node.deleteSteps(
                     new Change.Delete(Fleet.node(member), Fleet.spec(member.split("=", 2)[1]), "destroy"),
                     new FakePlanContext()));
         }
@@ -395,7 +394,7 @@ class NodeLifecycleTest {
                         new ApiPath("/services/create"),
                         EngineJson.parse(
                                 "{\"Name\":\"theirs\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"x\"}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
-        assertThatThrownBy(() -> fleet.context.run(fleet.node.planSteps(
+        assertThatThrownBy(() -> fleet.context.run(fleet.node.deleteSteps(
                         new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext())))
                 .hasMessageContaining("it runs services that skep does not manage: theirs");
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
@@ -411,7 +410,7 @@ class NodeLifecycleTest {
                 Entries.NONE.with("service_id", Values.text(id)).with("imported", Values.bool(true)));
 
         fleet.context.run(
-                fleet.node.planSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext()));
+                fleet.node.deleteSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext()));
 
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
     }

@@ -57,7 +57,7 @@ class StaleMembershipTest {
 
         Observed observed = fleet.readNode(B, "worker");
         assertThat(observed).isEqualTo(new Observed.Absent("its entry among the nodes"));
-        List<Step> steps = fleet.node.planSteps(
+        List<Step> steps = fleet.node.deleteSteps(
                 new Change.Delete(B, Fleet.spec("worker"), "gone"),
                 Fleet.planKeepingSwarm().withObserved(B, observed));
         assertThat(steps).containsExactly(new RemoveBrokenJoin(B));

@@ -64,7 +64,7 @@ class RestoredElsewhereTest {
         List<Step> steps = new ArrayList<>();
         for (String name : List.of("o", "p")) {
             Address node = Fleet.node(name);
-            steps.addAll(fleet.node.planSteps(
+            steps.addAll(fleet.node.createSteps(
                     new Change.Create(node, context.spec(node).orElseThrow(), false), context));
         }
         return steps;

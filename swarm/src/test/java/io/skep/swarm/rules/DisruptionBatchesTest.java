@@ -224,7 +224,7 @@ class DisruptionBatchesTest {
         List<Step> steps = new ArrayList<>(
                 TYPE.stepsBeforeDependencyChange(nodeUpdate(node, role), plan.change(node.as("engine")), plan));
         steps.add(new Install(node.as("engine")));
-        steps.addAll(TYPE.planSteps(nodeUpdate(node, role), plan));
+        steps.addAll(TYPE.updateSteps(nodeUpdate(node, role), plan));
         graph.with(steps);
     }
 

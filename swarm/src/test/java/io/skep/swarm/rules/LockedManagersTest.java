@@ -93,24 +93,6 @@ class LockedManagersTest {
     }
 
     @Test
-    void replaces_managers_with_changed_addresses_one_at_a_time() {
-        NodeType type = new NodeType(_ -> List.of());
-        TestStepGraph graph = new TestStepGraph();
-        FakePlanContext plan = Fleet.planKeepingSwarm();
-        for (String name : List.of("a", "b", "c")) {
-            Change replaced = new Change.Replace(Fleet.node(name), MANAGER, MANAGER, List.of());
-            plan.withDesired(Fleet.node(name), MANAGER).withChange(replaced);
-            graph.with(type.planSteps(replaced, plan));
-        }
-        graph.applyRules(plan, new KeepQuorum());
-
-        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.b:DemoteNode"))
-                .isTrue();
-        assertThat(graph.isOrdered("node.b:ApplyNodeSettings", "node.c:DemoteNode"))
-                .isTrue();
-    }
-
-    @Test
     void only_managers_get_the_locked_attribute_even_when_autolock_is_false() {
         assertThat(hasLockedAttribute(true, "manager")).isTrue();
         assertThat(hasLockedAttribute(true, "worker")).isFalse();

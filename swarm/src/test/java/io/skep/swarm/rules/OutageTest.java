@@ -55,13 +55,13 @@ class OutageTest {
     void drains_and_restarts_manager_hosts_one_at_a_time() {
         for (String name : List.of("a", "b", "c")) {
             addExistingNode(name, "manager");
-            Change host = new Change.Update(host(name), RUNNING_HOST, Entries.NONE, List.of(MEMORY));
+            Change.Update host = new Change.Update(host(name), RUNNING_HOST, Entries.NONE, List.of(MEMORY));
             plan.withChange(host);
             Change.Update node = update(name);
             assertThat(TYPE.inducedDifferences(Fleet.spec("manager"), host)).hasSize(1);
             List<Step> steps = new ArrayList<>(TYPE.stepsBeforeDependencyChange(node, host, plan));
             steps.addAll(List.of(new CreateHost(host(name)), new ReachHost(host(name))));
-            steps.addAll(TYPE.planSteps(node, plan));
+            steps.addAll(TYPE.updateSteps(node, plan));
             graph.with(steps);
         }
 
@@ -112,12 +112,12 @@ class OutageTest {
     @Test
     void updates_swarm_settings_after_returning_nodes_and_before_joining_nodes() {
         addExistingNode("a", "manager");
-        Change engine = new Change.Update(engine("a"), Entries.NONE, Entries.NONE, List.of(LOGS));
-        Change swarm = new Change.Update(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of());
+        Change.Update engine = new Change.Update(engine("a"), Entries.NONE, Entries.NONE, List.of(LOGS));
+        Change.Update swarm = new Change.Update(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of());
         plan.withChange(engine).withChange(swarm);
-        graph.with(TYPE.planSteps(update("a"), plan))
-                .with(TYPE.planSteps(new Change.Create(Fleet.node("b"), Fleet.spec("worker"), false), plan))
-                .with(new SwarmType().planSteps(swarm, plan));
+        graph.with(TYPE.updateSteps(update("a"), plan))
+                .with(TYPE.createSteps(new Change.Create(Fleet.node("b"), Fleet.spec("worker"), false), plan))
+                .with(new SwarmType().updateSteps(swarm, plan));
 
         graph.applyRules(plan, new SettingsAfterNodes());
 

@@ -97,14 +97,6 @@ class RulesTest {
                 .isTrue();
     }
 
-    @Test
-    void managers_are_replaced_one_at_a_time() {
-        TestStepGraph graph = new TestStepGraph().with(replacementSteps(A)).with(replacementSteps(B));
-        graph.applyRules(planKeepingSwarm(), SwarmTypes.rules().toArray(OrderRule[]::new));
-        assertThat(graph.isOrdered("node.a:ApplyNodeSettings", "node.b:DemoteNode"))
-                .isTrue();
-    }
-
     @ParameterizedTest
     @CsvSource({"1, ''", "2, Even number of managers", "3, ''", "4, Even number of managers"})
     void warns_about_an_even_number_of_managers(int managers, String summary) {
@@ -137,8 +129,8 @@ class RulesTest {
     @Test
     void services_and_networks_are_created_after_all_nodes_are_ready() {
         TestStepGraph graph = new TestStepGraph()
-                .with(new ServiceType().planSteps(new Change.Create(WEB, Entries.NONE, false), planKeepingSwarm()))
-                .with(new NetworkType().planSteps(new Change.Create(NET, Entries.NONE, false), planKeepingSwarm()))
+                .with(new ServiceType().createSteps(new Change.Create(WEB, Entries.NONE, false), planKeepingSwarm()))
+                .with(new NetworkType().createSteps(new Change.Create(NET, Entries.NONE, false), planKeepingSwarm()))
                 .with(joinSteps(B, "worker"))
                 .with(roleChangeSteps(C, "worker", "worker"));
         graph.applyRules(planKeepingSwarm(), new WorkersBeforeServices());
@@ -154,10 +146,10 @@ class RulesTest {
     void destroy_removes_networks_and_services_then_workers_then_managers() {
         FakePlanContext destroyPlan = new FakePlanContext();
         TestStepGraph graph = new TestStepGraph()
-                .with(node.planSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), destroyPlan))
-                .with(node.planSteps(new Change.Delete(B, Fleet.spec("worker"), "destroy"), destroyPlan))
-                .with(new NetworkType().planSteps(new Change.Delete(NET, Entries.NONE, "destroy"), destroyPlan))
-                .with(new ServiceType().planSteps(new Change.Delete(WEB, Entries.NONE, "destroy"), destroyPlan));
+                .with(node.deleteSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), destroyPlan))
+                .with(node.deleteSteps(new Change.Delete(B, Fleet.spec("worker"), "destroy"), destroyPlan))
+                .with(new NetworkType().deleteSteps(new Change.Delete(NET, Entries.NONE, "destroy"), destroyPlan))
+                .with(new ServiceType().deleteSteps(new Change.Delete(WEB, Entries.NONE, "destroy"), destroyPlan));
         assertThat(graph.applyRules(destroyPlan, SwarmTypes.rules().toArray(OrderRule[]::new)))
                 .isEmpty();
         assertThat(graph.sequentialOrder())
@@ -178,27 +170,14 @@ class RulesTest {
         FakePlanContext destroyPlan = new FakePlanContext();
         TestStepGraph graph = new TestStepGraph()
                 .with(List.of(new DissolveSwarm(Cluster.ADDRESS)))
-                .with(node.planSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), destroyPlan))
-                .with(new ServiceType().planSteps(new Change.Delete(WEB, Entries.NONE, "destroy"), destroyPlan));
+                .with(node.deleteSteps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), destroyPlan))
+                .with(new ServiceType().deleteSteps(new Change.Delete(WEB, Entries.NONE, "destroy"), destroyPlan));
         Address engine = Address.of("engine", "a");
         destroyPlan.withChange(new Change.Delete(engine, Entries.NONE, "destroy"));
         graph.with(List.of(new Configure(engine)));
         graph.applyRules(destroyPlan, new RemoveServicesBeforeNodes());
         assertThat(graph.sequentialOrder())
                 .endsWith("node.a:RemoveNode", "swarm.cluster:DissolveSwarm", "engine.a:Configure");
-    }
-
-    @Test
-    void replacing_a_service_and_a_node_creates_no_cycle() {
-        TestStepGraph graph = new TestStepGraph()
-                .with(new ServiceType()
-                        .planSteps(new Change.Replace(WEB, Entries.NONE, Entries.NONE, List.of()), planKeepingSwarm()))
-                .with(replacementSteps(B));
-        graph.applyRules(planKeepingSwarm(), SwarmTypes.rules().toArray(OrderRule[]::new));
-        assertThat(graph.isOrdered("service.web:RemoveService", "node.b:DemoteNode"))
-                .isTrue();
-        assertThat(graph.isOrdered("node.b:ApplyNodeSettings", "service.web:CreateService"))
-                .isTrue();
     }
 
     @Test
@@ -381,22 +360,16 @@ class RulesTest {
     }
 
     private List<Step> joinSteps(Address address, String role) {
-        return node.planSteps(new Change.Create(address, Fleet.spec(role), false), planKeepingSwarm());
+        return node.createSteps(new Change.Create(address, Fleet.spec(role), false), planKeepingSwarm());
     }
 
     private List<Step> removalSteps(Address address, String role) {
-        return node.planSteps(new Change.Delete(address, Fleet.spec(role), "gone"), planKeepingSwarm());
+        return node.deleteSteps(new Change.Delete(address, Fleet.spec(role), "gone"), planKeepingSwarm());
     }
 
     private List<Step> roleChangeSteps(Address address, String from, String to) {
-        return node.planSteps(
+        return node.updateSteps(
                 new Change.Update(address, Fleet.spec(from), Fleet.spec(to), List.of()), planKeepingSwarm());
-    }
-
-    private List<Step> replacementSteps(Address address) {
-        return node.planSteps(
-                new Change.Replace(address, Fleet.spec("manager"), Fleet.spec("manager"), List.of()),
-                planKeepingSwarm());
     }
 
     /** A stand-in for a step from another module. The rules use only its address. */

@@ -165,8 +165,8 @@ class SubnetRulesTest {
                 .withChange(create);
         context.withChange(new Change.Create(WEB, published, false));
         TestStepGraph graph = new TestStepGraph()
-                .with(new NetworkType().planSteps(create, context))
-                .with(new ServiceType().planSteps(new Change.Create(WEB, published, false), context));
+                .with(new NetworkType().createSteps(create, context))
+                .with(new ServiceType().createSteps(new Change.Create(WEB, published, false), context));
 
         assertThat(graph.applyRules(context, new ProtectIngress())).isEmpty();
         assertThat(graph.isOrdered("network.front:CreateNetwork", "service.web:CreateService"))

@@ -124,7 +124,8 @@ class ContentLifecycleTest {
         fleet.context.run(create(CONFIG, PAGE));
         Entries after = PAGE.with("labels", Values.textEntries(Map.of("team", "red")));
 
-        fleet.context.run(configs.planSteps(new Change.Update(CONFIG, PAGE, after, List.of()), new FakePlanContext()));
+        fleet.context.run(
+                configs.updateSteps(new Change.Update(CONFIG, PAGE, after, List.of()), new FakePlanContext()));
 
         assertThat(((Observed.Present) fleet.context.connectReadOnly(configs, CONFIG, Optional.of(after))).values())
                 .isEqualTo(after);
@@ -183,7 +184,7 @@ class ContentLifecycleTest {
     }
 
     private List<Step> create(Address address, Entries spec) {
-        return configs.planSteps(new Change.Create(address, spec, false), new FakePlanContext());
+        return configs.createSteps(new Change.Create(address, spec, false), new FakePlanContext());
     }
 
     private static Entries spec(String value) {

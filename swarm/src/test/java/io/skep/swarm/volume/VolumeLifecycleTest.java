@@ -89,7 +89,7 @@ class VolumeLifecycleTest {
             assertThat(difference.forcesReplacement()).isFalse();
         });
 
-        fleet.context.run(type.planSteps(new Change.Update(DATA, FULL, after, List.of()), new FakePlanContext()));
+        fleet.context.run(type.updateSteps(new Change.Update(DATA, FULL, after, List.of()), new FakePlanContext()));
         assertThat(differences(fleet, after, after)).isEmpty();
 
         Entries replacement = PLAIN.with("availability", Values.text("drain"));
@@ -125,7 +125,7 @@ class VolumeLifecycleTest {
         engine.list(ApiPath.to("/tasks"));
         assertThatThrownBy(() -> engine.delete(ApiPath.to("/volumes", "data"))).hasMessageContaining("in use");
 
-        fleet.context.run(type.planSteps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
+        fleet.context.run(type.deleteSteps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
 
         assertThat(fleet.engine("a").writes())
                 .containsSubsequence("PUT /volumes/" + id(fleet), "DELETE /volumes/" + id(fleet));
@@ -145,7 +145,7 @@ class VolumeLifecycleTest {
                 .isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.context.run(create(PLAIN)))
                 .hasMessageContaining("A volume named data already exists in the swarm: it was not created by skep");
-        fleet.context.run(type.planSteps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
+        fleet.context.run(type.deleteSteps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("volumes")).hasSize(1);
     }
 
@@ -184,6 +184,6 @@ class VolumeLifecycleTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.planSteps(new Change.Create(DATA, spec, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(DATA, spec, false), new FakePlanContext());
     }
 }

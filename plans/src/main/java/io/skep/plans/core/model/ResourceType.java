@@ -64,11 +64,17 @@ public interface ResourceType {
     }
 
     /**
-     * Returns the steps that apply a change, in order. A {@link Change.Replace} is passed as a delete followed by a
-     * create. The change is complete when its last step completes; an empty list means that only the state is updated.
-     * Has no side effects.
+     * Returns the steps that create the resource, in order. A change is complete when its last step completes, and an
+     * empty list means that only the state is updated. A replacement is planned as a delete and a create, which {@link
+     * PlanContext#change} reports as a {@link Change.Replace}. Has no side effects.
      */
-    List<Step> planSteps(Change change, PlanContext context);
+    List<Step> createSteps(Change.Create create, PlanContext context);
+
+    /** Returns the steps that update the resource in place, as {@link #createSteps} does for a create. */
+    List<Step> updateSteps(Change.Update update, PlanContext context);
+
+    /** Returns the steps that destroy the resource, as {@link #createSteps} does for a create. */
+    List<Step> deleteSteps(Change.Delete delete, PlanContext context);
 
     /**
      * Returns the differences that a planned change to a dependency will cause, although nothing differs yet. For

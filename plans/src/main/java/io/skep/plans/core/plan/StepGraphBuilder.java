@@ -84,11 +84,16 @@ final class StepGraphBuilder {
                     addPreparationSteps(
                             new Change.Update(address, values, create.after(), List.of()), ResourceStatus.MAKING);
                 }
-                createOrUpdateSteps.put(address, addChain(address, stepsFor(change), ResourceStatus.MAKING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
             }
             case Change.Update update -> {
                 addPreparationSteps(update, ResourceStatus.CHANGING);
-                createOrUpdateSteps.put(address, addChain(address, stepsFor(change), ResourceStatus.CHANGING));
+                createOrUpdateSteps.put(
+                        address,
+                        addChain(
+                                address,
+                                orStateOnly(update, type(address).updateSteps(update, context)),
+                                ResourceStatus.CHANGING));
             }
             case Change.Delete delete
             when address.isDeposed() -> {
@@ -98,24 +103,30 @@ final class StepGraphBuilder {
                         .computeIfAbsent(address.withoutDeposedSuffix(), _ -> new ArrayList<>())
                         .add(address);
             }
-            case Change.Delete _ ->
-                destroySteps.put(address, addChain(address, stepsFor(change), ResourceStatus.REMOVING));
+            case Change.Delete delete ->
+                destroySteps.put(
+                        address,
+                        addChain(
+                                address,
+                                orStateOnly(delete, type(address).deleteSteps(delete, context)),
+                                ResourceStatus.REMOVING));
             case Change.Forget _ ->
                 destroySteps.put(
                         address, addChain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));
             case Change.Replace replace
             when replace.createBeforeDestroy() -> {
                 Address deposed = inputs.nextDeposedAddress(address);
-                Change create = new Change.Create(address, replace.after(), false);
+                Change.Create create = new Change.Create(address, replace.after(), false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
                 destroySteps.put(
                         address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
             }
             case Change.Replace replace -> {
-                Change delete = new Change.Delete(address, replace.before(), "it is being replaced");
+                Change.Delete delete = new Change.Delete(address, replace.before(), "it is being replaced");
                 destroySteps.put(
-                        address, addChain(address, type(address).planSteps(delete, context), ResourceStatus.REMOVING));
-                Change create = new Change.Create(address, replace.after(), false);
+                        address,
+                        addChain(address, type(address).deleteSteps(delete, context), ResourceStatus.REMOVING));
+                Change.Create create = new Change.Create(address, replace.after(), false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
             }
         }
@@ -138,7 +149,7 @@ final class StepGraphBuilder {
     /** Returns the steps that destroy a deposed instance. */
     private List<Step> deposedSteps(Address deposed, Entries before) {
         Address current = deposed.withoutDeposedSuffix();
-        List<Step> steps = type(current).planSteps(Change.Delete.ofDeposed(current, before), context);
+        List<Step> steps = type(current).deleteSteps(Change.Delete.ofDeposed(current, before), context);
         return steps.isEmpty()
                 ? List.of(new StateOnlyStep(deposed, true))
                 : steps.stream()
@@ -146,9 +157,12 @@ final class StepGraphBuilder {
                         .toList();
     }
 
+    private List<Step> stepsFor(Change.Create create) {
+        return orStateOnly(create, type(create.address()).createSteps(create, context));
+    }
+
     /** Returns the steps of a change, or a single {@link StateOnlyStep} if the type needs none. */
-    private List<Step> stepsFor(Change change) {
-        List<Step> steps = type(change.address()).planSteps(change, context);
+    private static List<Step> orStateOnly(Change change, List<Step> steps) {
         return steps.isEmpty() ? List.of(new StateOnlyStep(change.address(), change instanceof Change.Delete)) : steps;
     }
 

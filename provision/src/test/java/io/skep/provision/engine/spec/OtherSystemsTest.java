@@ -174,7 +174,9 @@ class OtherSystemsTest {
         Entries initialSpec =
                 system == EmulatedSystem.ARCH ? unpinnedSpec : unpinnedSpec.with("version", Values.text(OLDER));
 
-        run(context, new EngineType().planSteps(new Change.Create(ENGINE, initialSpec, false), new StubPlanContext()));
+        run(
+                context,
+                new EngineType().createSteps(new Change.Create(ENGINE, initialSpec, false), new StubPlanContext()));
         Observed observed = new EngineType()
                 .read(
                         context,

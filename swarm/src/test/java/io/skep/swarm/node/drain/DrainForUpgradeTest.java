@@ -305,16 +305,16 @@ class DrainForUpgradeTest {
         Change.Update change = new Change.Update(B, Fleet.spec("worker"), Fleet.spec("worker"), List.of());
         FakePlanContext planContext = new FakePlanContext().withInterrupted(B);
 
-        assertThat(fleet.node.planSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
+        assertThat(fleet.node.updateSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
                 .noneMatch(CheckUpgraded.class::isInstance);
 
         fleet.context.run(drainSteps(B, "none"));
-        assertThat(fleet.node.planSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
+        assertThat(fleet.node.updateSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
                 .last()
                 .isInstanceOf(CheckUpgraded.class);
 
-        fleet.context.run(fleet.node.planSteps(change, planContext));
-        assertThat(fleet.node.planSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
+        fleet.context.run(fleet.node.updateSteps(change, planContext));
+        assertThat(fleet.node.updateSteps(change, planContext.withObserved(B, fleet.readNode(B, "worker"))))
                 .noneMatch(CheckUpgraded.class::isInstance);
     }
 

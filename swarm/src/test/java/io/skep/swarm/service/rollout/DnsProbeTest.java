@@ -79,7 +79,8 @@ class DnsProbeTest {
     private static List<String> progressLines(Optional<CommandResult> result) throws Exception {
         Fleet fleet = new Fleet("a").formSwarm("a=manager");
         fleet.context.run(new NetworkType()
-                .planSteps(new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
+                .createSteps(
+                        new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
         result.ifPresent(output -> fleet.engine("a").answers(DnsQuery.command(4711, "web"), output));
         fleet.context.run(create(List.of("n")));
         return fleet.context.lines();
@@ -92,6 +93,6 @@ class DnsProbeTest {
                 .with("networks", Values.texts(networks))
                 .with("endpoint_mode", Values.text("dnsrr")));
         return new ServiceType()
-                .planSteps(new Change.Create(Address.of("service", "web"), spec, false), new FakePlanContext());
+                .createSteps(new Change.Create(Address.of("service", "web"), spec, false), new FakePlanContext());
     }
 }

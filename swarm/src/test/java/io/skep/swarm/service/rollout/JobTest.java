@@ -88,7 +88,7 @@ class JobTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.planSteps(new Change.Create(MIGRATE, spec, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(MIGRATE, spec, false), new FakePlanContext());
     }
 
     private static Entries job(long tasks) {

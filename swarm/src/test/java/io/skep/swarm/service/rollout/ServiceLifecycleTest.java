@@ -180,7 +180,7 @@ class ServiceLifecycleTest {
         assertThat(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(1))))
                 .isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.context.run(create(spec(1)))).hasMessageContaining("it was not created by skep");
-        fleet.context.run(type.planSteps(new Change.Delete(WEB, spec(1), "gone"), new FakePlanContext()));
+        fleet.context.run(type.deleteSteps(new Change.Delete(WEB, spec(1), "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("services")).hasSize(1);
     }
 
@@ -202,7 +202,7 @@ class ServiceLifecycleTest {
                 .isInstanceOf(Observed.Present.class)
                 .isEqualTo(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(1))));
         assertThat(fleet.engine("a").writes()).hasSize(writes);
-        fleet.context.run(type.planSteps(new Change.Update(WEB, spec(1), spec(2), List.of()), new FakePlanContext()));
+        fleet.context.run(type.updateSteps(new Change.Update(WEB, spec(1), spec(2), List.of()), new FakePlanContext()));
         fleet.context.forget(WEB);
         assertThat(refresh(fleet, spec(2)).values()).isEqualTo(spec(2));
     }
@@ -211,7 +211,7 @@ class ServiceLifecycleTest {
     void removes_a_service_and_its_tasks() throws Exception {
         Fleet fleet = fleet();
         fleet.context.run(create(spec(3)));
-        fleet.context.run(type.planSteps(new Change.Delete(WEB, spec(3), "gone"), new FakePlanContext()));
+        fleet.context.run(type.deleteSteps(new Change.Delete(WEB, spec(3), "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("services")).isEmpty();
         assertThat(fleet.context.connectReadOnly(type, WEB, Optional.of(spec(3))))
                 .isEqualTo(new Observed.Absent());
@@ -222,7 +222,7 @@ class ServiceLifecycleTest {
         Fleet fleet = fleet();
         Address net = Address.of("network", "showcase");
         fleet.context.run(new NetworkType()
-                .planSteps(
+                .createSteps(
                         new Change.Create(net, Entries.NONE.with("driver", Values.text("overlay")), false),
                         new FakePlanContext()));
         Entries spec =
@@ -265,7 +265,8 @@ class ServiceLifecycleTest {
     void warns_about_a_virtual_ip_without_ip_vs() throws Exception {
         Fleet fleet = fleet();
         fleet.context.run(new NetworkType()
-                .planSteps(new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
+                .createSteps(
+                        new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
         fleet.context.run(create(spec(1).with("networks", Values.texts(List.of("n")))));
         assertThat(fleet.context.lines())
                 .anyMatch(line -> line.startsWith("warning: service web has a virtual IP")
@@ -295,11 +296,11 @@ class ServiceLifecycleTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.planSteps(new Change.Create(WEB, spec, false), new FakePlanContext());
+        return type.createSteps(new Change.Create(WEB, spec, false), new FakePlanContext());
     }
 
     private List<Step> update(Entries spec, List<Difference> differences) {
-        return type.planSteps(new Change.Update(WEB, spec, spec, differences), new FakePlanContext());
+        return type.updateSteps(new Change.Update(WEB, spec, spec, differences), new FakePlanContext());
     }
 
     private Observed.Present refresh(Fleet fleet, Entries spec) throws InterruptedException {

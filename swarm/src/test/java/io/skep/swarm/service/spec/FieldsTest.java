@@ -95,7 +95,7 @@ class FieldsTest {
         Entries spec = Entries.NONE.with("image", Values.text("nginx")).with("oom_score_adj", Values.number(500));
 
         assertThatThrownBy(() -> fleet.context.run(
-                        new ServiceType().planSteps(new Change.Create(WEB, spec, false), new FakePlanContext())))
+                        new ServiceType().createSteps(new Change.Create(WEB, spec, false), new FakePlanContext())))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("service.web: oom_score_adj requires Engine API 1.46");
         assertThat(fleet.swarmOf("a").objects("services")).isEmpty();

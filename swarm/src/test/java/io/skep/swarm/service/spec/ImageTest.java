@@ -218,7 +218,7 @@ class ImageTest {
     }
 
     private void create(Fleet fleet, Entries spec) throws Exception {
-        fleet.context.run(type.planSteps(new Change.Create(WEB, spec, false), new FakePlanContext()));
+        fleet.context.run(type.createSteps(new Change.Create(WEB, spec, false), new FakePlanContext()));
     }
 
     private static String imageOf(Fleet fleet) {
