@@ -1,5 +1,6 @@
 package io.skep.swarm;
 
+import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
@@ -118,6 +119,7 @@ public final class SwarmTypes {
                 new DisruptionBatches(),
                 new OneManagerEngineAtATime(),
                 new RequireManagerUnlock(),
+new NewUnlockKey(),
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
                 new DrainsBeforeRollouts(),

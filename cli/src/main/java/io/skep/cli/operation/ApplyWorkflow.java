@@ -1,5 +1,6 @@
 package io.skep.cli.operation;
 
+import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
@@ -138,7 +139,10 @@ public final class ApplyWorkflow {
             session.reporter().hint("Warning: " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));
         }
         session.reporter().diagnostics(result.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
-        if (result.isComplete()) {
+        List<String> started = new ArrayList<>(result.completed());
+result.failed().forEach(failure -> started.add(failure.stepId()));
+session.reporter().diagnostics(NewUnlockKey.afterApply(plan, started), TopologySources.of(plan));
+if (result.isComplete()) {
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
             ssh.nextStepHint(result.state()).ifPresent(session.reporter()::hint);

@@ -82,7 +82,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
                 .isPresent();
     }
 
-    private static Optional<String> requestedValue(Entries desired, String name) {
+    static Optional<String> requestedValue(Entries desired, String name) {
         return Values.textOf(Values.entriesOf(desired, "rotate"), name);
     }
 }

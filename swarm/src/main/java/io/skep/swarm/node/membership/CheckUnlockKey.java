@@ -1,5 +1,6 @@
 package io.skep.swarm.node.membership;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -44,8 +45,6 @@ public record CheckUnlockKey(Address address) implements Step {
         throw new RemoteException(
                 address.label() + " was not changed: it is the only manager and would be locked after a restart, and "
                         + Autolock.KEY_VARIABLE + (userKey.isEmpty() ? " is not set" : " is not the swarm's key")
-                        + ". Run `docker swarm unlock-key -q` on the host and store the key safely. Then set "
-                        + Autolock.KEY_VARIABLE + " to the key and run `skep apply`",
-                false);
+                        , false).advising(Autolock.printKey(address), NextStep.manual("Store the key safely, and set " + Autolock.KEY_VARIABLE + " to it."));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.node.membership;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -59,32 +60,20 @@ public record UnlockNode(Address address) implements Step {
 
     private void unlock(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         Optional<String> userKey = Autolock.userKey(context);
-        if (userKey.isPresent() && tryUnlock(engine, userKey.get()).isEmpty()) {
+        if (userKey.isPresent() && tryUnlock(context, engine, userKey.get()).isEmpty()) {
             return;
         }
-        Optional<EngineError> rejection = tryUnlock(engine, Autolock.fetchKey(context));
+        Optional<EngineError> rejection = tryUnlock(context, engine, Autolock.fetchKey(context));
         if (rejection.isPresent()) {
             throw new RemoteException(
                     address.label() + ": the swarm's unlock key was rejected ("
-                            + rejection.get().engineMessage() + "). The key was rotated while the node was down. Set "
-                            + Autolock.KEY_VARIABLE
-                            + " to the previous key and run `skep apply`. To make the node leave and rejoin instead, run:"
-                            + " skep apply -replace='" + address + "'",
-                    false,
-                    rejection.get());
+                            + rejection.get().engineMessage() + "). The key was rotated while the node was down", false, rejection.get())
+.advising(NextStep.manual("Set " + Autolock.KEY_VARIABLE + " to the previous key. Without it, make the node leave and rejoin with `skep apply -replace='" + address + "'`."));
         }
     }
 
-    /** Tries a key. Returns the engine's error if it rejected the key, or empty if the key may have worked. */
-    private static Optional<EngineError> tryUnlock(EngineApi engine, String key)
-            throws RemoteException, InterruptedException {
-        try {
-            engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key));
-            return Optional.empty();
-        } catch (EngineError rejection) {
-            return rejection.retryable() || Membership.of(engine).isActive()
-                    ? Optional.empty()
-                    : Optional.of(rejection);
-        }
-    }
+    /** Tries a key until the engine accepts or rejects it. A timeout names the last error. */
+private Optional<EngineError> tryUnlock(ApplyContext context, EngineApi engine, String key) throws RemoteException, InterruptedException {
+return context.poll(TIMEOUT, address.label() + ": the engine did not take the unlock key", () -> Optional.of(Autolock.sendKey(engine, key)));
+}
 }

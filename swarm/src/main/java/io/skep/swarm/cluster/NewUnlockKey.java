@@ -1,0 +1,65 @@
+package io.skep.swarm.cluster;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells the user to save the unlock key when a plan creates or rotates one, and again when it has been applied. skep
+ * never stores or prints the key, and a swarm whose managers are all locked is lost without it.
+ */
+public final class NewUnlockKey implements OrderRule {
+    private static final String HOW_TO_SAVE = "run `docker swarm unlock-key` on a manager and store the key safely."
+            + " If all managers restart, as after a power cut, the swarm is lost without it.";
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        return effect(context.change(Cluster.ADDRESS)).stream()
+                .map(effect -> Diagnostic.warning("There will be a new unlock key", "This plan " + effect + ". After the apply, " + HOW_TO_SAVE))
+                .toList();
+    }
+
+    /** Returns the reminder for an apply that ran these steps, even if one of them failed after making the key. */
+    public static List<Diagnostic> afterApply(Plan plan, List<String> startedSteps) {
+        boolean started = plan.steps().stream()
+                .anyMatch(step -> step.step().address().equals(Cluster.ADDRESS) && startedSteps.contains(step.id()));
+        return plan.changes().stream()
+                .filter(change -> started && change.address().equals(Cluster.ADDRESS))
+                .flatMap(change -> effect(change).stream())
+                .map(effect -> Diagnostic.warning("Save the new unlock key", "This apply " + effect + ". Now " + HOW_TO_SAVE))
+                .toList();
+    }
+
+    private static Optional<String> effect(Change change) {
+        if (change instanceof Change.Create(Address _, Entries after, boolean _) && isAutolocked(after, false)) {
+            return Optional.of("creates an autolocked swarm");
+        }
+        if (!(change instanceof Change.Update update) || !isAutolocked(update.after(), isAutolocked(update.before(), false))) {
+            return Optional.empty();
+        }
+        if (!isAutolocked(update.before(), false)) {
+            return Optional.of("turns autolock on");
+        }
+        return rotation(update.after())
+                .filter(value -> !rotation(update.before()).equals(Optional.of(value)))
+                .map(_ -> "rotates the unlock key, so your saved copy stops working");
+    }
+
+    private static boolean isAutolocked(Entries swarm, boolean ifUnset) {
+        return Values.boolOf(swarm, Autolock.SETTING).orElse(ifUnset);
+    }
+
+    private static Optional<String> rotation(Entries swarm) {
+        return Rotation.requestedValue(swarm, Rotation.UNLOCK_KEY);
+    }
+}
