@@ -190,7 +190,7 @@ class StateCommandsTest {
         corrupt("state/state-1.json");
         Result refused = cli.run("plan");
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("state-1.json is damaged").contains("skep recover");
+        assertThat(refused.err()).contains("state-1.json is damaged").contains("skep -chdir=HERE recover");
 
         Result result = cli.runWithInput("yes\n", "recover");
 
@@ -233,7 +233,7 @@ class StateCommandsTest {
         Files.delete(cli.file(".skep/state/state-0.json"));
         Files.delete(cli.file(".skep/state/journal-1.jsonl"));
 
-        assertThat(cli.run("plan").err()).contains("are missing", "skep recover");
+        assertThat(cli.run("plan").err()).contains("are missing", "skep -chdir=HERE recover");
         Result result = cli.run("recover");
 
         assertThat(result.exit()).isEqualTo(1);

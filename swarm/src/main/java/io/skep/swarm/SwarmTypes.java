@@ -1,6 +1,5 @@
 package io.skep.swarm;
 
-import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
@@ -14,6 +13,7 @@ import io.skep.swarm.build.ImagePlacement;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.cluster.DefaultLogging;
+import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.legacy.LegacyType;
@@ -119,7 +119,7 @@ public final class SwarmTypes {
                 new DisruptionBatches(),
                 new OneManagerEngineAtATime(),
                 new RequireManagerUnlock(),
-new NewUnlockKey(),
+                new NewUnlockKey(),
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
                 new DrainsBeforeRollouts(),

@@ -1,6 +1,5 @@
 package io.skep.cli.operation;
 
-import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
@@ -33,6 +32,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.text.value.Value;
 import io.skep.provision.doctor.HostPreflight;
+import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.node.SwarmPreflight;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -140,9 +140,9 @@ public final class ApplyWorkflow {
         }
         session.reporter().diagnostics(result.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
         List<String> started = new ArrayList<>(result.completed());
-result.failed().forEach(failure -> started.add(failure.stepId()));
-session.reporter().diagnostics(NewUnlockKey.afterApply(plan, started), TopologySources.of(plan));
-if (result.isComplete()) {
+        result.failed().forEach(failure -> started.add(failure.stepId()));
+        session.reporter().diagnostics(NewUnlockKey.afterApply(plan, started), TopologySources.of(plan));
+        if (result.isComplete()) {
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
             ssh.nextStepHint(result.state()).ifPresent(session.reporter()::hint);

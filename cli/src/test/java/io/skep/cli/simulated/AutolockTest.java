@@ -79,21 +79,26 @@ class AutolockTest {
     }
 
     @Test
-void the_plan_and_the_apply_that_make_a_key_say_so() throws Exception {
-String[] warnings = {"There will be a new unlock key", "Save the new unlock key"};
+    void the_plan_and_the_apply_that_make_a_key_say_so() throws Exception {
+        String[] warnings = {"There will be a new unlock key", "Save the new unlock key"};
 
-assertThat(applyTopology(1, "27.5", AUTOLOCK_ON)).containsSubsequence(warnings).contains("creates an autolocked swarm");
-assertThat(applyTopology(1, "27.5", AUTOLOCK_ON + " task_history_limit = 3")).doesNotContain(warnings);
-assertThat(applyTopology(1, "27.5", KEY_ROTATED)).containsSubsequence(warnings).contains("saved copy stops working");
-assertThat(applyTopology(1, "27.5", "autolock = false  rotate { unlock_key = 3 }")).doesNotContain(warnings);
+        assertThat(applyTopology(1, "27.5", AUTOLOCK_ON))
+                .containsSubsequence(warnings)
+                .contains("creates an autolocked swarm");
+        assertThat(applyTopology(1, "27.5", AUTOLOCK_ON + " task_history_limit = 3"))
+                .doesNotContain(warnings);
+        assertThat(applyTopology(1, "27.5", KEY_ROTATED))
+                .containsSubsequence(warnings)
+                .contains("saved copy stops working");
+        assertThat(applyTopology(1, "27.5", "autolock = false")).doesNotContain(warnings);
 
-writeTopology(1, "27.5", AUTOLOCK_ON);
-assertThat(runExpecting(0, "plan", "-out=next.plan")).contains(warnings[0], "turns autolock on");
-assertThat(runExpecting(0, "apply", "next.plan")).contains(warnings[1]).doesNotContain("SWMKEY");
-}
+        writeTopology(1, "27.5", AUTOLOCK_ON);
+        assertThat(runExpecting(0, "plan", "-out=next.plan")).contains(warnings[0], "turns autolock on");
+        assertThat(runExpecting(0, "apply", "next.plan")).contains(warnings[1]).doesNotContain("SWMKEY");
+    }
 
-@Test
-void unlocks_a_locked_manager_before_rotating_the_key() throws Exception {
+    @Test
+    void unlocks_a_locked_manager_before_rotating_the_key() throws Exception {
         applyTopology(3, "27.5", AUTOLOCK_ON);
         reboot("m-1");
 

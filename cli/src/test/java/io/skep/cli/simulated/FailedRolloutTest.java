@@ -34,8 +34,9 @@ class FailedRolloutTest {
         Left result = fleet.run("apply", "-auto-approve");
         assertThat(result.exit()).isNotZero();
         assertThat(result.out())
-                .contains("| no table for (sensitive value)", "skep logs till", "Fix the cause")
+                .contains("| no table for (sensitive value)", "skep logs till")
                 .doesNotContain("tiger");
+        assertThat(result.err()).contains("Fix the cause").doesNotContain("tiger");
         try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file, java.nio.charset.StandardCharsets.ISO_8859_1))

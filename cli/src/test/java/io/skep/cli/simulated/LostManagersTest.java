@@ -55,7 +55,7 @@ class LostManagersTest {
 
         assertThat(runExpecting(1, "status"))
                 .contains("lost quorum: only 1 of its 3 managers responds (m-0)", "skep swarm recover");
-        assertThat(runExpecting(1, "plan")).contains("lost quorum", "skep swarm recover");
+        assertThat(runExpecting(1, "plan")).contains("lost quorum", "skep -chdir=" + directory + " swarm recover");
         assertThat(runExpecting(1, "apply", "-auto-approve")).contains("lost quorum");
     }
 

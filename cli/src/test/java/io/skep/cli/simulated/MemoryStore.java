@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 public final class MemoryStore implements StateStore {
 
-    private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument("state", List.of(), "");
+    private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument("state", List.of(), List.of());
 
     private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 

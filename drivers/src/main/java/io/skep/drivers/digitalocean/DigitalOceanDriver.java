@@ -11,6 +11,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
@@ -115,10 +116,12 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
         DropletSettings settings = new DropletSettings(site.settings());
         Optional<Droplet> existing = droplets(site).find(tag);
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from "
-                    + loginKey(site).file()
-                    + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with"
-                    + " `skep apply -replace='" + tag.address() + "'`.");
+            throw new UserError(
+                    "The SSH key for host " + tag.name() + " is missing from "
+                            + loginKey(site).file()
+                            + ", and a Droplet's key can only be set at creation.",
+                    NextStep.manual("Restore the file, or replace the host with `skep apply -replace='" + tag.address()
+                            + "'`."));
         }
         if (DropletTags.of(tag).length() > DropletSettings.MAX_TAG_LENGTH) {
             throw new UserError("The tag that identifies host " + tag.name() + " would be longer than the "

@@ -10,6 +10,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.HostLabels;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
@@ -127,9 +128,11 @@ public final class HetznerDriver implements Driver, PowerControl {
         HetznerServers servers = new HetznerServers(client, tag);
         Optional<JsonNode> existing = servers.find();
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from "
-                    + loginKey(site).file() + ". Restore the file, or run `skep apply -replace='" + tag.address()
-                    + "'`.");
+            throw new UserError(
+                    "The SSH key for host " + tag.name() + " is missing from "
+                            + loginKey(site).file() + ".",
+                    NextStep.manual("Restore the file, or replace the host with `skep apply -replace='" + tag.address()
+                            + "'`."));
         }
         HetznerResources resources = new HetznerResources(client, tag);
         try {

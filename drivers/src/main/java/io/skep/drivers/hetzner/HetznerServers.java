@@ -73,9 +73,7 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         } catch (HetznerApiException e) {
             if (e.code().equals("uniqueness_error")) {
                 throw new RemoteException(
-                        "The Hetzner server " + nameOf(tag) + " exists but is not listed yet. Run `skep apply` again",
-                        true,
-                        e);
+                        "The Hetzner server " + nameOf(tag) + " exists but is not listed yet", true, e);
             }
             throw e;
         }

@@ -9,6 +9,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.vm.MachineDirectory;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
@@ -143,9 +144,8 @@ public final class MachineDriver implements Driver, PowerControl {
                 .find(tag)
                 .filter(MachineMetadata::isCreated)
                 .orElseThrow(() -> new RemoteException(
-                        "The machine of host " + tag.name()
-                                + " was not fully created. Run `skep apply` to recreate it.",
-                        false));
+                                "The machine of host " + tag.name() + " was not fully created.", false)
+                        .advising(NextStep.skep("apply")));
         switch (desired) {
             case OFF, KILLED, SAVED -> machine(site, directory).stop();
             case ON -> machine(site, directory).start();

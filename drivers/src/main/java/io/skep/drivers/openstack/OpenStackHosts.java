@@ -7,6 +7,7 @@ import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
@@ -106,10 +107,12 @@ final class OpenStackHosts {
             existing = Optional.empty();
         }
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError("The SSH key for host " + tag.name() + " is missing from "
-                    + loginKey(site).file()
-                    + ", and a server's key can only be set at creation. Restore the file, or replace the host with"
-                    + " `skep apply -replace='" + tag.address() + "'`.");
+            throw new UserError(
+                    "The SSH key for host " + tag.name() + " is missing from "
+                            + loginKey(site).file()
+                            + ", and a server's key can only be set at creation.",
+                    NextStep.manual("Restore the file, or replace the host with `skep apply -replace='" + tag.address()
+                            + "'`."));
         }
         String portId = ensureNetworking(site, tag, request);
         String id = existing.isPresent()

@@ -11,6 +11,7 @@ import io.skep.drivers.Tagged;
 import io.skep.drivers.vm.CloudImage;
 import io.skep.drivers.vm.SshReadiness;
 import io.skep.drivers.vm.VmSettings;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
@@ -145,7 +146,7 @@ public final class QemuDriver implements Driver, PowerControl {
         }
         if (desired == Power.ON && !directory.get().isComplete()) {
             throw new UserError(
-                    "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
+                    "The machine of host " + tag.name() + " was not fully created.", NextStep.skep("apply"));
         }
         switch (desired) {
             case ON -> create(site, tag);

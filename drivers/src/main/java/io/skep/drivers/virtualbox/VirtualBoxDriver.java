@@ -10,6 +10,7 @@ import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.vm.CloudImage;
 import io.skep.drivers.vm.SshReadiness;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
@@ -146,7 +147,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         }
         if (desired == Power.ON && !machine.get().isComplete()) {
             throw new UserError(
-                    "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
+                    "The machine of host " + tag.name() + " was not fully created.", NextStep.skep("apply"));
         }
         switch (desired) {
             case ON -> create(site, tag);

@@ -11,6 +11,7 @@ import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.CapacityException;
@@ -404,7 +405,8 @@ class OpenStackDriverTest extends PoweredContract {
         new LoginKey(sites().site(Map.of()), "openstack-127.0.0.1-north").remove();
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("skep apply -replace='host.alpha'");
+                .satisfies(failure ->
+                        assertThat(NextStep.of(failure)).asString().contains("skep apply -replace='host.alpha'"));
     }
 
     @Test

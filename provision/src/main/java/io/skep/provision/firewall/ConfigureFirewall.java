@@ -2,6 +2,7 @@ package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -58,7 +59,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
 
     private void installNftables(ApplyContext context, Connection host, HostFacts facts)
             throws RemoteException, InterruptedException {
-        String advice = "Install nftables on the host and run `skep apply` again";
+        String advice = "Install nftables on the host ";
         Command install = FirewallScripts.installNftables(facts)
                 .orElseThrow(() -> new UserError(
                         address.label() + ": the host has neither nft nor a known package manager. " + advice));
@@ -79,12 +80,13 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
             result = host.runOnNewConnection(FirewallScripts.confirm(trial));
         } catch (RemoteException failure) {
             throw new RemoteException(
-                    address.label() + ": skep cannot open a new connection with the new firewall rules ("
-                            + failure.getMessage() + "). " + undo(host, trial)
-                            + ". Add the address from which the host sees skep connect, or that of its jump host, to"
-                            + " ssh_from, and run `skep apply` again",
-                    false,
-                    failure);
+                            address.label() + ": skep cannot open a new connection with the new firewall rules ("
+                                    + failure.getMessage() + "). " + undo(host, trial),
+                            false,
+                            failure)
+                    .advising(
+                            NextStep.manual(
+                                    "Add the address from which the host sees skep connect, or that of its jump host, to ssh_from."));
         }
         FirewallScripts.requireSuccess(result, target(), "the new firewall rules were not kept");
     }

@@ -81,7 +81,7 @@ final class DetachedRun {
         Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
         if (!remaining.isPositive()) {
             throw RemoteException.stillOpen("a command on " + host + " did not finish within "
-                    + command.timeout().toSeconds() + " s and is still running. Run `skep apply` to reattach to it");
+                    + command.timeout().toSeconds() + " s and is still running. The next apply reattaches to it");
         }
         // Only output proves that the command has started. Starting it again is harmless.
         long received = output.byteCount();

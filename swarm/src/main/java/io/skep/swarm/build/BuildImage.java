@@ -3,6 +3,7 @@ package io.skep.swarm.build;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -76,8 +77,9 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
         BuildContext files = image.files(context.directory());
         if (!image.text(ImageSchema.CONTEXT_DIGEST).equals(Optional.of(ImageSpec.shortDigest(files)))) {
             throw new UserError(
-                    "the files in " + files.root() + " changed after the plan was created. Run `skep apply` again."
-                            + " If skep itself writes there, such as a saved plan, list that file in .dockerignore");
+                    "the files in " + files.root() + " changed after the plan was created",
+                    NextStep.manual(
+                            "If skep itself writes there, such as a saved plan, list that file in .dockerignore."));
         }
         List<PreloadArchive> archives = image.archives(context.directory());
         String preloadDigest = ImageSpec.digestOf(archives);

@@ -55,7 +55,7 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
         return source.orElseThrow(() -> new RemoteException(
                 "no reachable engine has image " + image.text()
                         + (failures.isEmpty() ? "" : " (" + String.join("; ", failures) + ")")
-                        + ". Run `skep apply` again to rebuild it",
+                        + ". The next apply rebuilds it",
                 !askedAllNodes));
     }
 }

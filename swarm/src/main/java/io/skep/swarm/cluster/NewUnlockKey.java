@@ -25,7 +25,8 @@ public final class NewUnlockKey implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         return effect(context.change(Cluster.ADDRESS)).stream()
-                .map(effect -> Diagnostic.warning("There will be a new unlock key", "This plan " + effect + ". After the apply, " + HOW_TO_SAVE))
+                .map(effect -> Diagnostic.warning(
+                        "There will be a new unlock key", "This plan " + effect + ". After the apply, " + HOW_TO_SAVE))
                 .toList();
     }
 
@@ -36,7 +37,8 @@ public final class NewUnlockKey implements OrderRule {
         return plan.changes().stream()
                 .filter(change -> started && change.address().equals(Cluster.ADDRESS))
                 .flatMap(change -> effect(change).stream())
-                .map(effect -> Diagnostic.warning("Save the new unlock key", "This apply " + effect + ". Now " + HOW_TO_SAVE))
+                .map(effect ->
+                        Diagnostic.warning("Save the new unlock key", "This apply " + effect + ". Now " + HOW_TO_SAVE))
                 .toList();
     }
 
@@ -44,7 +46,8 @@ public final class NewUnlockKey implements OrderRule {
         if (change instanceof Change.Create(Address _, Entries after, boolean _) && isAutolocked(after, false)) {
             return Optional.of("creates an autolocked swarm");
         }
-        if (!(change instanceof Change.Update update) || !isAutolocked(update.after(), isAutolocked(update.before(), false))) {
+        if (!(change instanceof Change.Update update)
+                || !isAutolocked(update.after(), isAutolocked(update.before(), false))) {
             return Optional.empty();
         }
         if (!isAutolocked(update.before(), false)) {

@@ -109,9 +109,9 @@ final class SwarmCa {
             throw new RemoteException(
                     timeout.getMessage() + ": " + String.join(", ", downNodes)
                             + (downNodes.size() == 1
-                                    ? " is down. Bring it back online or remove it,"
-                                    : " are down. Bring them back online or remove them,")
-                            + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
+                                    ? " is down. Bring it back online or remove it."
+                                    : " are down. Bring them back online or remove them.")
+                            + " Until then, the swarm trusts both the old and the new certificate",
                     true,
                     timeout);
         }

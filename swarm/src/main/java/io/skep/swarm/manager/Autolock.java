@@ -1,8 +1,5 @@
 package io.skep.swarm.manager;
 
-import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.EngineApi;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.failure.NextStep;
@@ -12,6 +9,9 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,32 +71,33 @@ public final class Autolock {
     }
 
     /**
- * Sends a key to a locked manager. Returns the engine's error if it rejects the key, and empty if it is no longer
- * locked. A manager without a quorum accepts the key, but never answers.
- *
- * @throws RemoteException if the manager is still locked for another reason
- */
-public static Optional<EngineError> sendKey(EngineApi engine, String key) throws RemoteException, InterruptedException {
-try {
-engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key));
-return Optional.empty();
-} catch (RemoteException failure) {
-if (!Membership.of(engine).isLocked()) {
-return Optional.empty();
-}
-if (failure instanceof EngineError rejection && !rejection.retryable()) {
-return Optional.of(rejection);
-}
-throw failure;
-}
-}
+     * Sends a key to a locked manager. Returns the engine's error if it rejects the key, and empty if it is no longer
+     * locked. A manager without a quorum accepts the key, but never answers.
+     *
+     * @throws RemoteException if the manager is still locked for another reason
+     */
+    public static Optional<EngineError> sendKey(EngineApi engine, String key)
+            throws RemoteException, InterruptedException {
+        try {
+            engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key));
+            return Optional.empty();
+        } catch (RemoteException failure) {
+            if (!Membership.of(engine).isLocked()) {
+                return Optional.empty();
+            }
+            if (failure instanceof EngineError rejection && !rejection.retryable()) {
+                return Optional.of(rejection);
+            }
+            throw failure;
+        }
+    }
 
-/** Returns the step that shows the user the current key. */
-public static NextStep printKey(Address manager) {
-return new NextStep.RunOnHost(manager.label(), "docker swarm unlock-key -q");
-}
+    /** Returns the step that shows the user the current key. */
+    public static NextStep printKey(Address manager) {
+        return new NextStep.RunOnHost(manager.label(), "docker swarm unlock-key -q");
+    }
 
-/** Returns the key that the user supplied, which may be outdated. */
+    /** Returns the key that the user supplied, which may be outdated. */
     public static Optional<String> userKey(ApplyContext context) {
         return context.secretFromEnvironment(KEY_VARIABLE);
     }

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -146,9 +147,12 @@ public final class SwarmPreflight {
         if (allGoneOrBeingDestroyed || mayRecover) {
             return List.of();
         }
-        String advice = stopped.isEmpty() ? "Bring a manager back online" : "Start the managers with `skep start -all`";
+        NextStep forget = NextStep.manual(
+                "If the hosts are lost for good, add -forget-unreachable to remove them from the state. Otherwise, continue.");
+        List<NextStep> nextSteps = new ArrayList<>(List.of(forget));
+        nextSteps.addAll(stopped.isEmpty() ? unavailable.nextSteps() : List.of(NextStep.skep("start", "-all")));
         return List.of(Diagnostic.error("No manager can remove the nodes", unavailable.reason() + ".")
-                .withHint(advice + ", or add -forget-unreachable to remove unreachable resources from the state."));
+                .with(nextSteps));
     }
 
     private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {

@@ -2,6 +2,7 @@ package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
@@ -51,9 +52,12 @@ public record BackupMetadata(
     /** Fails if the backup belongs to another state or was taken from an autolocked swarm. */
     public void requireRestorable(State state) {
         if (!lineage.equals(state.lineage())) {
-            throw new UserError("The backup belongs to a different state (lineage " + lineage + ", topology " + topology
-                    + "), and its objects are labeled with that lineage. Restore that state first:"
-                    + " push a copy with `skep state push`, or run `skep recover -lineage=" + lineage + "`.");
+            throw new UserError(
+                    "The backup belongs to a different state (lineage " + lineage + ", topology " + topology
+                            + "), and its objects are labeled with that lineage.",
+                    NextStep.manual(
+                            "Restore that state: push a copy with `skep state push`, or run `skep recover -lineage="
+                                    + lineage + "`."));
         }
         if (autolocked) {
             throw new UserError(
@@ -68,8 +72,9 @@ public record BackupMetadata(
         if (otherClusterId.isPresent()) {
             throw new UserError(
                     "The backup is of swarm " + clusterId + ", but the state contains swarm " + otherClusterId.get()
-                            + ", which was initialized later. To return to the older swarm, first restore the state from that time"
-                            + " with `skep state push COPY`.");
+                            + ", which was initialized later.",
+                    NextStep.manual(
+                            "To return to the older swarm, restore the state from that time with `skep state push COPY`."));
         }
     }
 

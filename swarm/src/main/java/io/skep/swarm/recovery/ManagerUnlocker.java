@@ -26,7 +26,7 @@ public final class ManagerUnlocker {
         record Unlocked(Address manager) implements Outcome {}
 
         /** The manager rejected the key, or could not be reached. */
-record Failed(String message) implements Outcome {}
+        record Failed(String message) implements Outcome {}
     }
 
     private ManagerUnlocker() {}
@@ -50,8 +50,9 @@ record Failed(String message) implements Outcome {}
                 return new Outcome.NotLocked();
             }
             return Autolock.sendKey(engine, keyProvider.apply(manager))
-                    .<Outcome>map(rejection -> new Outcome.Failed(manager.label() + ": the manager rejected the unlock key in "
-                            + Autolock.KEY_VARIABLE + " (" + rejection.engineMessage() + ")"))
+                    .<Outcome>map(rejection ->
+                            new Outcome.Failed(manager.label() + ": the manager rejected the unlock key in "
+                                    + Autolock.KEY_VARIABLE + " (" + rejection.engineMessage() + ")"))
                     .orElse(new Outcome.Unlocked(manager));
         } catch (RemoteException e) {
             return new Outcome.Failed(String.valueOf(e.getMessage()));

@@ -3,6 +3,7 @@ package io.skep.swarm.rules;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -43,8 +44,8 @@ public final class RequireManagerUnlock implements OrderRule {
                                 "This plan restarts the engine on " + node.label()
                                         + " with autolock enabled. It cannot unlock the manager"
                                         + " afterward, because the node is excluded from the plan or could not be refreshed.")
-                        .withHint("Run `skep plan` again once the node is reachable. If you use -target, add -target='"
-                                + node + "'."))
+                        .with(NextStep.manual(
+                                "Make the node reachable. If you use -target, add -target='" + node + "'.")))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -46,6 +47,6 @@ public final class RequireQuorum implements OrderRule {
                                 + " managers are missing or being replaced ("
                                 + lost.stream().map(Address::label).collect(Collectors.joining(", "))
                                 + "). The remaining managers cannot change the swarm.")
-                .withHint("Run `skep swarm recover` to recover the swarm from a remaining manager."));
+                .with(NextStep.skep("swarm", "recover")));
     }
 }

@@ -88,7 +88,8 @@ class LocalStatesTest {
         assertThatThrownBy(() -> fleet.context.run(b.steps(UNLOCKED)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("invalid key")
-                .hasMessageContaining("-replace='node.b'")
+                .satisfies(
+                        failure -> assertThat(NextStep.of(failure)).asString().contains("-replace='node.b'"))
                 .message()
                 .doesNotContain("SWMKEY");
         replace(fleet, B, UNLOCKED);

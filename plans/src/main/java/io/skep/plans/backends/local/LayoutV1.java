@@ -8,6 +8,7 @@ import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.core.store.JournalCodec;
 import io.skep.plans.core.store.SalvageResult;
 import io.skep.plans.core.store.StateCodec;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,8 +51,10 @@ final class LayoutV1 {
         Optional<byte[]> bytes = readIfExists(snapshot);
         if (bytes.isPresent() && Arrays.equals(bytes.get(), UPGRADE_NOTICE)) {
             throw new UserError(
-                    "All state files in " + directory.resolve("state") + " are missing. Nothing was changed."
-                            + " Restore the directory from a backup. If you have none, run `skep recover`.");
+                    "All state files in " + directory.resolve("state") + " are missing. Nothing was changed.",
+                    NextStep.manual(
+                            "Restore the state from a backup. Without one, continue with what is still readable."),
+                    NextStep.skep("recover"));
         } else if (bytes.isEmpty()) {
             requireNoLeftovers();
             return Optional.empty();
@@ -100,8 +103,11 @@ final class LayoutV1 {
     private void requireNoLeftovers() {
         for (String leftover : List.of("state.backup.json", "journal.jsonl", "journal.previous.jsonl")) {
             if (Files.exists(directory.resolve(leftover))) {
-                throw new UserError(snapshot + " is missing, but " + leftover + " exists. Nothing was changed."
-                        + " Restore it from a backup, or run `skep recover` to continue with what is still readable.");
+                throw new UserError(
+                        snapshot + " is missing, but " + leftover + " exists. Nothing was changed.",
+                        NextStep.manual(
+                                "Restore the state from a backup. Without one, continue with what is still readable."),
+                        NextStep.skep("recover"));
             }
         }
     }

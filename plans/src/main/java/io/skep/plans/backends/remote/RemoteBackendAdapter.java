@@ -115,9 +115,10 @@ public final class RemoteBackendAdapter implements Backend {
         for (int number = 0; number < parts.size(); number++) {
             byte[] content = parts.get(partName(name, number));
             if (content == null) {
-                throw new UserError("Part " + number + " of " + name + " in " + location()
-                        + " is missing, but later parts exist. Nothing was changed. Run `skep recover` to continue with"
-                        + " the data that is still readable.");
+                throw new UserError(
+                        "Part " + number + " of " + name + " in " + location()
+                                + " is missing, but later parts exist. Nothing was changed.",
+                        NextStep.skep("recover"));
             }
             if (number > 0) {
                 joined.writeBytes(content);

@@ -8,6 +8,7 @@ import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateCodec;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import java.nio.file.Path;
@@ -45,8 +46,10 @@ public final class RemoteStateStore extends BackendStateStore {
     @Override
     protected Optional<State> loadLegacy() {
         if (LocalStateStore.exists(dataDirectory)) {
-            throw new UserError("There is no state in " + location() + " yet, but a local state exists in "
-                    + dataDirectory + ". Nothing was changed. Run `skep state migrate` to move it.");
+            throw new UserError(
+                    "There is no state in " + location() + " yet, but a local state exists in " + dataDirectory
+                            + ". Nothing was changed.",
+                    NextStep.skep("state", "migrate"));
         }
         return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.format;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,9 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param contentKey the key of the content, such as {@code state} or {@code plan}
  * @param migrations one migration for each older format, in order
- * @param remedy the advice to print if such a file is damaged
+ * @param remedy what to do if such a file is damaged
  */
-public record ChecksummedDocument(String contentKey, List<FormatMigration> migrations, String remedy) {
+public record ChecksummedDocument(String contentKey, List<FormatMigration> migrations, List<NextStep> remedy) {
     public ChecksummedDocument {
         migrations = List.copyOf(migrations);
     }
@@ -89,7 +90,7 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
     }
 
     private UserError damagedError(String file, String reason) {
-        return new UserError(file + " is damaged: " + reason + ". " + remedy);
+        return new UserError(file + " is damaged: " + reason + ".", remedy);
     }
 
     private String checksum(int format, String body) {

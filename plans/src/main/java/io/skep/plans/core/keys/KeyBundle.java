@@ -6,6 +6,7 @@ import io.skep.plans.core.format.ChecksummedDocument;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -19,8 +20,10 @@ import java.util.TreeMap;
  * @param files file contents by path relative to the data directory, such as {@code keys/lab_ed25519}
  */
 public record KeyBundle(String lineage, SortedMap<String, String> files) {
-    private static final ChecksummedDocument DOCUMENT =
-            new ChecksummedDocument("keys", List.of(), "Run `skep state rekey` on a machine that has the keys.");
+    private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument(
+            "keys",
+            List.of(),
+            List.of(NextStep.manual("Go to a machine that has the keys."), NextStep.skep("state", "rekey")));
 
     public KeyBundle {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));

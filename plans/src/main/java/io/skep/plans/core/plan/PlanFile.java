@@ -8,6 +8,7 @@ import io.skep.plans.core.format.FormatMigration;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.List;
 public final class PlanFile {
     private static final List<FormatMigration> MIGRATIONS = List.of(new PlanMigrationV1());
     private static final ChecksummedDocument DOCUMENT =
-            new ChecksummedDocument("plan", MIGRATIONS, "A saved plan cannot be repaired. Run `skep plan` again.");
+            new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 
     private PlanFile() {}
 

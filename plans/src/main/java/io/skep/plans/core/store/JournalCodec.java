@@ -7,6 +7,7 @@ import io.skep.plans.core.format.FormatMigration;
 import io.skep.plans.core.format.NewerFormatException;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -104,9 +105,10 @@ public final class JournalCodec {
     public Content read(byte[] bytes, String name) {
         Content content = parse(EncryptedLines.decrypt(encryption, bytes, name, true), name);
         if (!content.damagedLines().isEmpty()) {
-            throw new UserError(name + " is damaged at line "
-                    + content.damagedLines().getFirst() + ", and more lines follow. Nothing was changed."
-                    + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError(
+                    name + " is damaged at line " + content.damagedLines().getFirst()
+                            + ", and more lines follow. Nothing was changed.",
+                    NextStep.skep("recover"));
         }
         return content;
     }

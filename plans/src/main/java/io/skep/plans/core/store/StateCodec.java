@@ -10,6 +10,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.LockRecord;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,11 +27,10 @@ import tools.jackson.databind.JsonNode;
  */
 public final class StateCodec {
     private static final List<FormatMigration> MIGRATIONS = List.of(FormatMigration.SAME_CONTENT);
-    private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument(
-            "state", MIGRATIONS, "Nothing was changed. Run `skep recover` to continue with what is still readable.");
+    private static final ChecksummedDocument DOCUMENT =
+            new ChecksummedDocument("state", MIGRATIONS, List.of(NextStep.skep("recover")));
 
-    private static final ChecksummedDocument RUN_DOCUMENT =
-            new ChecksummedDocument("run", List.of(), "The state is not affected.");
+    private static final ChecksummedDocument RUN_DOCUMENT = new ChecksummedDocument("run", List.of(), List.of());
 
     private final ResourceTypes types;
     private final StateEncryption encryption;

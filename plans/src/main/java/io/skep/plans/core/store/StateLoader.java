@@ -3,6 +3,7 @@ package io.skep.plans.core.store;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +53,10 @@ final class StateLoader {
 
     private Optional<State> loadWithoutSnapshot(SortedSet<Long> journals) {
         if (!journals.isEmpty()) {
-            throw new UserError("Every snapshot in " + backend.location() + " is missing, but "
-                    + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed."
-                    + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError(
+                    "Every snapshot in " + backend.location() + " is missing, but "
+                            + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed.",
+                    NextStep.skep("recover"));
         }
         return legacyLoader.get();
     }
@@ -64,7 +66,8 @@ final class StateLoader {
         if (state.serial() != serial) {
             throw new UserError(
                     locationOf(ObjectName.SNAPSHOT.of(serial)) + " contains the state of serial " + state.serial()
-                            + ". It may have been copied or renamed. Nothing was changed. Run `skep recover` to continue.");
+                            + ". It may have been copied or renamed. Nothing was changed.",
+                    NextStep.skep("recover"));
         }
         return state;
     }
@@ -75,9 +78,10 @@ final class StateLoader {
         long expected = base.serial() + 1;
         for (long serial : laterSerials) {
             if (serial != expected++) {
-                throw new UserError(locationOf(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but "
-                        + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed."
-                        + " Run `skep recover` to continue with what is still readable.");
+                throw new UserError(
+                        locationOf(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but "
+                                + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed.",
+                        NextStep.skep("recover"));
             }
             replay(serial, serial == laterSerials.last(), base, builder);
         }
@@ -89,8 +93,8 @@ final class StateLoader {
         byte[] bytes = backend.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
         JournalCodec.Content content = codec.journal(base.lineage()).read(bytes, name);
         if (content.truncated() && !isLast) {
-            throw new UserError(name + " is truncated, but a later journal exists. Nothing was changed."
-                    + " Run `skep recover` to continue with what is still readable.");
+            throw new UserError(
+                    name + " is truncated, but a later journal exists. Nothing was changed.", NextStep.skep("recover"));
         } else if (content.truncated()) {
             warnings.add("The last line of " + name + " was truncated when skep was killed. Nothing depended on it."
                     + " The next plan refreshes the affected resource.");
@@ -105,8 +109,12 @@ final class StateLoader {
         boolean otherLineage = line.entry() instanceof JournalEntry.Opened opened
                 && !opened.lineage().equals(base.lineage());
         if (otherLineage || line.serial() != serial) {
-            throw new UserError(name + " belongs to a different state than the snapshot of serial " + base.serial()
-                    + ". Nothing was changed. Restore both from the same backup, or run `skep recover`.");
+            throw new UserError(
+                    name + " belongs to a different state than the snapshot of serial " + base.serial()
+                            + ". Nothing was changed.",
+                    NextStep.manual(
+                            "Restore both from the same backup. Without one, continue with what is still readable."),
+                    NextStep.skep("recover"));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.apply.CoreFixture;
 import io.skep.plans.core.apply.FakeTopologyBuilder;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakeFleet.FakeObject;
@@ -122,7 +123,7 @@ class PlanFileTest {
                     .as("cut at byte %d", length)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("saved.plan")
-                    .hasMessageContaining("Run `skep plan` again");
+                    .satisfies(damage -> assertThat(NextStep.of(damage)).containsExactly(NextStep.skep("plan")));
         }
     }
 

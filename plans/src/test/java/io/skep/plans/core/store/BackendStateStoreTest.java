@@ -12,6 +12,7 @@ import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakePace;
@@ -155,7 +156,7 @@ class BackendStateStoreTest {
                     .as("byte %d", index)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("journal-1.jsonl")
-                    .hasMessageContaining("skep recover");
+                    .satisfies(failure -> assertThat(NextStep.of(failure)).endsWith(NextStep.skep("recover")));
         }
         original[original.length - 1] ^= 1;
         Files.write(file, original);
@@ -223,7 +224,7 @@ class BackendStateStoreTest {
                     .as("truncated at byte %d", length)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("state-0.json")
-                    .hasMessageContaining("skep recover");
+                    .satisfies(failure -> assertThat(NextStep.of(failure)).endsWith(NextStep.skep("recover")));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -71,8 +72,8 @@ public final class DockerGroup {
         }
         if (!unknown.isEmpty()) {
             throw new UserError(
-                    host.name() + ": cannot add " + String.join(", ", unknown) + " to the docker group: no such user."
-                            + " Create the user on the host or remove it from users, then run `skep apply` again");
+                    host.name() + ": cannot add " + String.join(", ", unknown) + " to the docker group: no such user.",
+                    NextStep.manual("Create the user on the host, or remove it from users."));
         }
     }
 

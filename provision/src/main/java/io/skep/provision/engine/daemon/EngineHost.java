@@ -1,6 +1,7 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -167,18 +168,21 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         EngineFiles.requireSuccess(connection.run(EngineFiles.RESTORE));
         if (!restart) {
             connection.run(service().stop());
-            return new UserError(name + ": Docker Engine does not start with these settings: " + reason
-                    + ". The settings were rolled back. Correct them and run `skep apply` again");
+            return new UserError(
+                    name + ": Docker Engine does not start with these settings: " + reason
+                            + ". The settings were rolled back",
+                    NextStep.manual("Correct the engine's settings."));
         }
         boolean recovered = connection
                 .run(reopenSockets ? service().reopen() : service().restart())
                 .isSuccess();
-        return new UserError(name + ": Docker Engine does not work with the new settings: " + reason
-                + ". The previous settings were restored, "
-                + (recovered
-                        ? "and the engine is running with them"
-                        : "but the engine does not start with them either: " + readFailureLog())
-                + ". Correct the engine's settings and run `skep apply` again");
+        return new UserError(
+                name + ": Docker Engine does not work with the new settings: " + reason
+                        + ". The previous settings were restored, "
+                        + (recovered
+                                ? "and the engine is running with them"
+                                : "but the engine does not start with them either: " + readFailureLog()),
+                NextStep.manual("Correct the engine's settings."));
     }
 
     /** Returns the engine's outputs. */

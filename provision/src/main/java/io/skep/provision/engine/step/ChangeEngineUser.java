@@ -2,6 +2,7 @@ package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -104,9 +105,11 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     private static void failIfBlocked(EngineHost host, Optional<String> user, List<String> obstacles) {
         if (!obstacles.isEmpty()) {
-            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": "
-                    + String.join("; ", obstacles)
-                    + ". The engine was not changed. Fix the cause and run `skep apply` again");
+            throw new UserError(
+                    host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": "
+                            + String.join("; ", obstacles)
+                            + ". The engine was not changed",
+                    NextStep.manual("Fix the cause."));
         }
     }
 

@@ -2,6 +2,7 @@ package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -54,8 +55,9 @@ public record CheckContainerStart(Address address) implements Step {
         awaitEngine(host, event);
         Optional<String> failure = ContainerCheck.findFailure(host, List.of());
         if (failure.isPresent()) {
-            throw new UserError(host.name() + ": Docker Engine cannot start containers after " + event + ": "
-                    + failure.get() + ". Fix the host, then run `skep apply`");
+            throw new UserError(
+                    host.name() + ": Docker Engine cannot start containers after " + event + ": " + failure.get(),
+                    NextStep.manual("Fix " + host.name() + "."));
         }
     }
 
@@ -64,9 +66,10 @@ public record CheckContainerStart(Address address) implements Step {
         for (Optional<String> reason = unavailableReason(host); reason.isPresent(); reason = unavailableReason(host)) {
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        host.name() + " is still unavailable " + TIMEOUT.toMinutes() + " minutes after " + event + ": "
-                                + reason.get() + ". Check its console, then run `skep apply`",
-                        false);
+                                host.name() + " is still unavailable " + TIMEOUT.toMinutes() + " minutes after " + event
+                                        + ": " + reason.get(),
+                                false)
+                        .advising(NextStep.manual("Check the console of " + host.name() + "."));
             }
         }
     }

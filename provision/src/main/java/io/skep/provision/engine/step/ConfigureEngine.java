@@ -3,6 +3,7 @@ package io.skep.provision.engine.step;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -54,8 +55,7 @@ public record ConfigureEngine(
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus status = snapshot.status();
         if (!status.installed()) {
-            throw new UserError(
-                    host.name() + ": Docker Engine is no longer installed. Run `skep plan` and `skep apply` again");
+            throw new UserError(host.name() + ": Docker Engine is no longer installed");
         }
         EngineFiles before = snapshot.files();
         Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
@@ -134,9 +134,10 @@ public record ConfigureEngine(
         }
         String reason = host.readFailureLog();
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
-        throw new UserError(host.name() + ": Docker Engine did not reload its settings: " + reason
-                + ". The previous file was restored, and the engine was not restarted."
-                + " Fix the cause or restart the engine, then run `skep apply`");
+        throw new UserError(
+                host.name() + ": Docker Engine did not reload its settings: " + reason
+                        + ". The previous file was restored, and the engine was not restarted.",
+                NextStep.manual("Fix the cause, or restart the engine."));
     }
 
     /**
@@ -149,9 +150,10 @@ public record ConfigureEngine(
             return host.rollBack(reason.strip(), true, status.changePending());
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
-        return new UserError(host.name() + ": Docker Engine rejected the new settings: " + reason.strip()
-                + ". The previous settings were restored, and the engine was not restarted."
-                + " Correct the engine's settings and run `skep apply` again");
+        return new UserError(
+                host.name() + ": Docker Engine rejected the new settings: " + reason.strip()
+                        + ". The previous settings were restored, and the engine was not restarted.",
+                NextStep.manual("Correct the engine's settings."));
     }
 
     /**

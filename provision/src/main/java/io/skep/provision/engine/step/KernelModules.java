@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -40,11 +41,12 @@ final class KernelModules {
         Command command = PackageScript.of(PackageScript.waitForCloudInit(facts) + SCRIPT);
         CommandResult result = InstallEngine.runDetached(host, "modules", command);
         if (!result.isSuccess()) {
-            throw new UserError(host.name() + ": Docker Engine needs the kernel module xt_addrtype, and"
-                    + " kernel-modules-extra-" + facts.kernel() + " could not be installed: "
-                    + InstallEngine.summarizeErrors(result.stdout())
-                    + ". Run `sudo dnf install kernel kernel-modules-extra` on the host, reboot it, and run"
-                    + " `skep apply` again");
+            throw new UserError(
+                    host.name() + ": Docker Engine needs the kernel module xt_addrtype, and"
+                            + " kernel-modules-extra-" + facts.kernel() + " could not be installed: "
+                            + InstallEngine.summarizeErrors(result.stdout()),
+                    new NextStep.RunOnHost(host.name(), "sudo dnf install kernel kernel-modules-extra"),
+                    NextStep.manual("Reboot " + host.name() + "."));
         }
     }
 }

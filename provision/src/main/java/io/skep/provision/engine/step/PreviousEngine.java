@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -81,8 +82,7 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
         }
         String reason = failure.getMessage() + ". skep rolled back to Docker Engine " + version + ", which is running";
         if (!reportedLater) {
-            throw new UserError(
-                    reason + ". Fix the cause or set the previous version in the topology, then run `skep apply`");
+            throw new UserError(reason, NextStep.manual("Fix the cause, or set the previous version in the topology."));
         }
         return host.outputs().with(EngineOutputs.ROLLBACK_REASON, Values.text(reason));
     }

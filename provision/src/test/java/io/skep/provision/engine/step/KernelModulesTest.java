@@ -3,6 +3,7 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineHost;
@@ -45,7 +46,9 @@ class KernelModulesTest {
         FakeHostContext context = new FakeHostContext(root).withHost("a", host);
 
         assertThatThrownBy(() -> new InstallEngine(Address.of("engine", "a"), Entries.NONE).run(context))
-                .hasMessageContainingAll("kernel-modules-extra-6.12", "No match for argument", "reboot");
+                .hasMessageContainingAll("kernel-modules-extra-6.12", "No match for argument")
+                .satisfies(
+                        failure -> assertThat(NextStep.of(failure)).asString().contains("Reboot"));
         assertThat(host.changes()).singleElement().asString().contains("kernel-modules-extra");
     }
 

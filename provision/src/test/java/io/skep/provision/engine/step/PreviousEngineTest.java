@@ -3,6 +3,7 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
@@ -49,8 +50,9 @@ class PreviousEngineTest {
                 .hasMessageContainingAll(
                         "alpha: Docker Engine is not running correctly",
                         "no such device",
-                        "skep rolled back to Docker Engine " + OLD + ", which is running",
-                        "run `skep apply`");
+                        "skep rolled back to Docker Engine " + OLD + ", which is running")
+                .satisfies(
+                        failure -> assertThat(NextStep.of(failure)).asString().contains("previous version"));
         assertThat(engine.currentVersion()).isEqualTo(OLD);
     }
 

@@ -1,6 +1,7 @@
 package io.skep.swarm.build.transfer;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -52,9 +53,11 @@ public record DockerBuild(ImageName image, BuildContext files, List<String> flag
             int status = directory.connection().run(command, onLine, onLine);
             if (status != 0) {
                 List<String> end = output.subList(Math.max(0, output.size() - ERROR_LINES), output.size());
-                throw new UserError("`docker build` on " + builder.label() + " exited with status " + status
-                        + ". Fix the build and run `skep apply` again. Its output ended with:\n"
-                        + String.join("\n", end));
+                throw new UserError(
+                        "`docker build` on " + builder.label() + " exited with status " + status
+                                + ". Its output ended with:\n"
+                                + String.join("\n", end),
+                        NextStep.manual("Fix the build."));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -34,8 +35,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     static final String ROLLBACK_REASON_OUTPUT = "held_back";
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
-    private static final String ADVICE = ". The upgrade has stopped. Fix the problem, or revert the change in the"
-            + " topology to roll back, then run `skep apply`";
+    private static final String ADVICE =
+            ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back";
 
     @Override
     public Address target() {
@@ -58,8 +59,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                 .orElse("");
         if (!reason.isEmpty()) {
             throw new UserError(
-                    reason + ". The node accepts tasks again. The upgrade has stopped. Fix the cause, or set the"
-                            + " previous version in the topology, then run `skep apply`");
+                    reason + ". The node accepts tasks again. The upgrade has stopped",
+                    NextStep.manual("Fix the cause, or set the previous version in the topology."));
         }
         String id = NodeDocument.requiredId(context, address);
         awaitRecovery(context, id);

@@ -1,8 +1,8 @@
 package io.skep.swarm.node.membership;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -43,8 +43,13 @@ public record CheckUnlockKey(Address address) implements Step {
             return Entries.NONE;
         }
         throw new RemoteException(
-                address.label() + " was not changed: it is the only manager and would be locked after a restart, and "
-                        + Autolock.KEY_VARIABLE + (userKey.isEmpty() ? " is not set" : " is not the swarm's key")
-                        , false).advising(Autolock.printKey(address), NextStep.manual("Store the key safely, and set " + Autolock.KEY_VARIABLE + " to it."));
+                        address.label()
+                                + " was not changed: it is the only manager and would be locked after a restart, and "
+                                + Autolock.KEY_VARIABLE
+                                + (userKey.isEmpty() ? " is not set" : " is not the swarm's key"),
+                        false)
+                .advising(
+                        Autolock.printKey(address),
+                        NextStep.manual("Store the key safely, and set " + Autolock.KEY_VARIABLE + " to it."));
     }
 }

@@ -59,7 +59,7 @@ record JoinParameters(JoinToken token, List<String> managers) {
             throw new RemoteException(
                     manager.host() + ": the join token belongs to another certificate authority (" + token.digest()
                             + ") than the swarm's (" + expected
-                            + "). The CA may have just been rotated. Run `skep plan` again to read the new one",
+                            + "). The CA may have just been rotated. The next plan reads the new one",
                     false);
         }
     }

@@ -1,15 +1,13 @@
 package io.skep.swarm.node.membership;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -66,14 +64,23 @@ public record UnlockNode(Address address) implements Step {
         Optional<EngineError> rejection = tryUnlock(context, engine, Autolock.fetchKey(context));
         if (rejection.isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the swarm's unlock key was rejected ("
-                            + rejection.get().engineMessage() + "). The key was rotated while the node was down", false, rejection.get())
-.advising(NextStep.manual("Set " + Autolock.KEY_VARIABLE + " to the previous key. Without it, make the node leave and rejoin with `skep apply -replace='" + address + "'`."));
+                            address.label() + ": the swarm's unlock key was rejected ("
+                                    + rejection.get().engineMessage()
+                                    + "). The key was rotated while the node was down",
+                            false,
+                            rejection.get())
+                    .advising(NextStep.manual("Set " + Autolock.KEY_VARIABLE
+                            + " to the previous key. Without it, make the node leave and rejoin with `skep apply -replace='"
+                            + address + "'`."));
         }
     }
 
     /** Tries a key until the engine accepts or rejects it. A timeout names the last error. */
-private Optional<EngineError> tryUnlock(ApplyContext context, EngineApi engine, String key) throws RemoteException, InterruptedException {
-return context.poll(TIMEOUT, address.label() + ": the engine did not take the unlock key", () -> Optional.of(Autolock.sendKey(engine, key)));
-}
+    private Optional<EngineError> tryUnlock(ApplyContext context, EngineApi engine, String key)
+            throws RemoteException, InterruptedException {
+        return context.poll(
+                TIMEOUT,
+                address.label() + ": the engine did not take the unlock key",
+                () -> Optional.of(Autolock.sendKey(engine, key)));
+    }
 }

@@ -4,12 +4,12 @@ package io.skep.swarm.node.model;
 public enum DrainReason {
     /** An apply changes the node's engine, and the node accepts tasks again afterward. */
     ENGINE(
-            ". The upgrade has stopped. Fix the problem, or revert the change in the topology, then run `skep apply`",
+            ". The upgrade has stopped. Fix the problem, or revert the change in the topology",
             ". The upgrade has stopped. Add capacity for an extra task, or set upgrade { surge = \"none\" } in the swarm"
-                    + " block, then run `skep apply`"),
+                    + " block"),
     /** The user requested the drain. */
     DRAIN(
-            ". Fix the problem and run `skep drain` again, or run `skep activate` to put the node back in service",
+            ". Fix the problem, or run `skep activate` to put the node back in service",
             ". Add capacity for an extra task, or run `skep drain` with -surge=none to stop the node's tasks first");
 
     private final String timeoutAdvice;

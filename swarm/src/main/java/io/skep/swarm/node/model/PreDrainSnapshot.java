@@ -77,9 +77,7 @@ public record PreDrainSnapshot(
     public static PreDrainSnapshot required(ReadContext context, Address node) throws RemoteException {
         return fromOutputs(context.outputs(node))
                 .orElseThrow(() -> new RemoteException(
-                        node.label()
-                                + ": the status of the services before the drain was not recorded. Run `skep plan` again",
-                        false));
+                        node.label() + ": the status of the services before the drain was not recorded", false));
     }
 
     /** Returns the snapshot as node outputs. */
