@@ -1,4 +1,4 @@
-/** Health checks that need both the hosts and the swarm, for {@code status} and {@code doctor}. */
+/** The one judgement of health, behind {@code status}, {@code doctor}, the metrics and the page. Prints nothing. */
 @NullMarked
 package io.skep.cli.health;
 

@@ -5,7 +5,8 @@ import io.skep.cli.session.CommandSession;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.refresh.Refresher;
+import io.skep.plans.core.refresh.RefreshOperation;
+import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -20,9 +21,9 @@ import java.util.TreeSet;
  *
  * @param state the stored state, or an empty one if none exists yet
  * @param observed the observed state of each host
- * @param context the context for further reads
+ * @param refresh the refresh of the hosts and of the state's other resources
  */
-public record RefreshedHosts(State state, SortedMap<Address, Observed> observed, ReadContext context) {
+public record RefreshedHosts(State state, SortedMap<Address, Observed> observed, RefreshResult refresh) {
 
     /** Refreshes all hosts concurrently. */
     public static RefreshedHosts refresh(CommandSession session, Topology topology, LoadedTopology loaded)
@@ -32,12 +33,17 @@ public record RefreshedHosts(State state, SortedMap<Address, Observed> observed,
         State state = session.store()
                 .load()
                 .orElseGet(() -> new State("none", 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
-        Refresher refresher = new Refresher(
-                session.operationContext(loaded.resolver(), session.reporter().display()));
-        Refresher.RefreshSnapshot result = refresher.refresh(state, hosts, topology.name());
+        RefreshResult result = new RefreshOperation(session.operationContext(
+                        loaded.resolver(), session.reporter().display()))
+                .run(state, hosts, topology.name());
         TreeMap<Address, Observed> observed = new TreeMap<>(result.observed());
         observed.keySet().retainAll(hosts.keySet());
-        return new RefreshedHosts(state, observed, refresher.readContext(state, result));
+        return new RefreshedHosts(state, observed, result);
+    }
+
+    /** Returns the context for further reads. */
+    public ReadContext context() {
+        return refresh.context();
     }
 
     /** Returns the hosts that the topology declares, whether or not they exist. */

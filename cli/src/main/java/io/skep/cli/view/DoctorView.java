@@ -2,8 +2,6 @@ package io.skep.cli.view;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
-import io.skep.cli.view.diff.StatusWording;
-import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.HostLatency;
 import io.skep.provision.doctor.PortProbeResult;
@@ -29,7 +27,7 @@ public record DoctorView(
         List<SwarmPort> ports,
         List<PortProbeResult> probes,
         List<HostLatency> latencies,
-        List<Finding> findings,
+
         List<LegacyStatus> legacyContainers) {
 
     private static final String FORMAT_VERSION = "1.0";
@@ -54,19 +52,11 @@ public record DoctorView(
                                 latency.betweenManagers(),
                                 latency.roundTrip()))
                         .toList(),
-                findings.stream()
-                        .map(finding -> new Finding(
-                                finding.fatal(),
-                                finding.check(),
-                                display.apply(finding.host()),
-                                finding.message(),
-                                finding.remedy()))
-                        .toList(),
                 legacyContainers);
     }
 
-    /** Returns the tables, followed by each finding and its remedy. */
-    public String text() {
+    /** Returns the tables, followed by the problems. */
+    public String text(ProblemsView problems) {
         StringBuilder text = new StringBuilder();
         Table table = new Table("HOST", "ENGINE", "SWARM", "KERNEL", "FREE", "CLOCK", "MTU");
         hosts.forEach((name, inspection) -> table.addRow(
@@ -82,23 +72,7 @@ public record DoctorView(
         ports.forEach(
                 port -> renderMatrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
         text.append(new LatencyView(latencies).text());
-        if (findings.isEmpty()) {
-            return text.append("\nNo problems found.").toString();
-        }
-        HostMessages.forFindings(findings)
-                .group(findings, DoctorView::describe)
-                .forEach(group -> text.append('\n')
-                        .append(describe(group.first()))
-                        .append(group.otherHostsAfter("\n  "))
-                        .append('\n'));
-        return text.toString().stripTrailing();
-    }
-
-    private static String describe(Finding finding) {
-        return (finding.fatal() ? "Error: " : "Warning: ")
-                + (finding.host().isEmpty() ? "" : finding.host() + ": ")
-                + (finding.check().equals("certificate") ? StatusWording.reword(finding.message()) : finding.message())
-                + ".\n  " + finding.remedy() + ".";
+        return text + "\n" + problems.text("No problems found.");
     }
 
     /** Returns the connectivity matrix of a port, with a row for each source and a column for each destination. */
@@ -147,8 +121,8 @@ public record DoctorView(
     }
 
     /** Returns the results as one JSON document. */
-    public String json() {
-        return JsonWriter.toJson(JsonWriter.object()
+    public String json(ProblemsView problems) {
+        return JsonWriter.toJson(problems.addTo(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with(
                         "hosts",
@@ -166,18 +140,7 @@ public record DoctorView(
                                         .with("protocol", probe.port().protocol())
                                         .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
                                 .toList())
-                .with("latency", new LatencyView(latencies).json())
-                .with(
-                        "findings",
-                        findings.stream()
-                                .map(finding -> JsonWriter.object()
-                                        .with("severity", finding.fatal() ? "error" : "warning")
-                                        .with("check", finding.check())
-                                        .with("host", finding.host())
-                                        .with("what", finding.message())
-                                        .with("remedy", finding.remedy()))
-                                .toList())
-                .map());
+                .with("latency", new LatencyView(latencies).json())));
     }
 
     private static JsonWriter.Fields hostJson(Map.Entry<String, HostInspection> host) {

@@ -1,5 +1,6 @@
 package io.skep.cli.view;
 
+import io.skep.cli.health.Problem;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -52,6 +53,11 @@ public final class HostMessages {
     /** Recognizes the names of the hosts that the findings are about. */
     public static HostMessages forFindings(List<Finding> findings) {
         return new HostMessages(findings.stream().map(Finding::host).collect(Collectors.toSet()));
+    }
+
+    /** Recognizes the names of the hosts that the problems are about. */
+    public static HostMessages forProblems(List<Problem> problems) {
+        return new HostMessages(problems.stream().map(Problem::host).collect(Collectors.toSet()));
     }
 
     /** The first of several equivalent messages, and the hosts that the others are about. */

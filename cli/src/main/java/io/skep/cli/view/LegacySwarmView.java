@@ -2,9 +2,7 @@ package io.skep.cli.view;
 
 import io.skep.cli.terminal.Table;
 import io.skep.swarm.legacy.LegacyInfo;
-import io.skep.swarm.legacy.LegacyRole;
 import io.skep.swarm.legacy.LegacyStatus;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -50,24 +48,5 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
         Table engines = new Table("ENGINE", "ADDRESS", "STATUS");
         info.engines().forEach(engine -> engines.addRow(engine.name(), engine.address(), engine.status()));
         return heading + (engines.isEmpty() ? "" : engines.render());
-    }
-
-    /** Returns one message for each problem that needs attention. */
-    public List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        for (LegacyStatus container : containers) {
-            String name = container.container() + " on " + container.host().label();
-            if (!container.running()) {
-                problems.add("Legacy swarm container " + name + " is not running.");
-            } else if (container.role() == LegacyRole.MANAGER) {
-                container
-                        .info()
-                        .map(LegacyInfo::error)
-                        .filter(error -> !error.isEmpty())
-                        .ifPresent(
-                                error -> problems.add("Legacy swarm manager " + name + " is not responding: " + error));
-            }
-        }
-        return problems;
     }
 }

@@ -1,20 +1,19 @@
 package io.skep.cli.view;
 
+import io.skep.cli.health.CertificateHealth;
+import io.skep.cli.health.ClusterReading;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceStatus;
-import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SwarmStatus;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,25 +36,13 @@ public final class StatusJson {
                 .map();
     }
 
-    /**
-     * Returns the document.
-     *
-     * @param managerError the reason that no manager responded, if none did
-     * @param legacy the legacy swarm containers
-     * @param problems the problems that need attention, as the text output lists them
-     */
-    public static Map<String, @Nullable Object> of(
-            State state,
-            RefreshResult refresh,
-            Optional<SwarmStatus> swarm,
-            Optional<String> managerError,
-            List<LegacyStatus> legacy,
-            List<String> problems) {
-        List<Object> resources = new ArrayList<>();
-        for (Address address : state.resources().keySet()) {
-            resources.add(resourceJson(address, refresh.observed().getOrDefault(address, new Observed.Absent())));
-        }
-        return JsonWriter.object()
+    /** Returns the document. */
+    public static Map<String, @Nullable Object> of(ClusterReading cluster, ProblemsView problems) {
+        State state = cluster.state();
+        List<Map<String, @Nullable Object>> resources = state.resources().keySet().stream()
+                .map(address -> resourceJson(address, cluster.observed(address)))
+                .toList();
+        JsonWriter.Fields document = JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with("topology", state.topology())
                 .with(
@@ -72,20 +59,27 @@ public final class StatusJson {
                                 .toList())
                 .with(
                         "drift",
-                        refresh.drift().stream().map(StatusJson::driftJson).toList())
-                .with("swarm", swarm.map(StatusJson::swarmJson).orElse(null))
-                .with("legacy_swarm", legacy.stream().map(LegacySwarmJson::of).toList())
-                .with("problems", problems)
-                .withIf(managerError.isPresent(), "error", managerError.orElse(""))
-                .map();
+                        cluster.refresh().drift().stream()
+                                .map(StatusJson::driftJson)
+                                .toList())
+                .with("swarm", cluster.swarm().map(StatusJson::swarmJson).orElse(null))
+                .with(
+                        "legacy_swarm",
+                        cluster.legacy().stream().map(LegacySwarmJson::of).toList())
+                .with("problems", problems.lines())
+                .withIf(
+                        cluster.swarmError().isPresent(),
+                        "error",
+                        cluster.swarmError().orElse(""));
+        return problems.addTo(document).map();
     }
 
     private static Map<String, @Nullable Object> resourceJson(Address address, Observed observed) {
         JsonWriter.Fields fields = JsonWriter.object().with("address", address.toString());
         switch (observed) {
             case Observed.Present(var _, Entries outputs) -> {
-                Optional<String> certificateStatus = CertificateSummary.statusOf(address, observed);
-                Optional<String> certificateExpiry = CertificateSummary.expiry(outputs);
+                Optional<String> certificateStatus = CertificateHealth.status(address, observed);
+                Optional<String> certificateExpiry = CertificateHealth.expiry(outputs);
                 fields.with("state", observed.isStopped() ? "stopped" : "there")
                         .withIf(certificateStatus.isPresent(), "certificate", certificateStatus.orElse(""))
                         .withIf(certificateExpiry.isPresent(), "certificate_ends", certificateExpiry.orElse(""));

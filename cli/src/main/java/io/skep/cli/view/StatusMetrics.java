@@ -1,23 +1,25 @@
 package io.skep.cli.view;
 
+import io.skep.cli.health.CertificateHealth;
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.ClusterReading;
+import io.skep.cli.health.Problem;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
-import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.provision.tls.ClientType;
-import io.skep.swarm.status.CertificateExpiry;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SubnetUsage;
 import io.skep.swarm.status.SwarmStatus;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Builds the output of {@code skep status -prometheus}. Every sample names its topology and workspace, because the
@@ -52,76 +54,83 @@ public final class StatusMetrics {
                         expiry.expiresAt().getEpochSecond()));
     }
 
-    /** Adds what a refresh found, once the view has been rendered. */
-    public StatusMetrics withResources(RefreshResult refresh, StatusView status) {
+    /** Adds what was read, and the judgement of it. */
+    public StatusMetrics with(ClusterReading cluster, ClusterHealth health) {
         text.gauge(
                 "skep_problems",
                 "Problems that skep status lists as needing attention.",
-                status.problems().size());
+                health.problems().size());
+        health.problems().stream()
+                .collect(Collectors.groupingBy(StatusMetrics::labels, LinkedHashMap::new, Collectors.counting()))
+                .forEach((labels, count) -> text.gauge(
+                        "skep_problem",
+                        "Problems of one kind with one subject.",
+                        count,
+                        labels.toArray(String[]::new)));
         text.gauge(
                 "skep_resources_unreachable",
                 "Resources that could not be read, so their drift is unknown.",
-                refresh.observed().values().stream()
+                cluster.state().resources().keySet().stream()
+                        .map(cluster::observed)
                         .filter(Observed.Unreachable.class::isInstance)
                         .count());
         text.gauge(
                 "skep_resources_drifted",
                 "Resources that were changed or removed outside of skep.",
-                status.drift().size());
-        status.drift()
-                .forEach(change -> text.flag(
+                health.drift().size());
+        health.drift()
+                .forEach(drift -> text.flag(
                         "skep_resource_drifted",
                         "1 for each resource that has drifted.",
                         true,
                         "address",
-                        change.address().toString()));
-        refresh.observed().forEach((address, observed) -> addResource(address, observed, refresh));
-        return this;
-    }
-
-    private void addResource(Address address, Observed observed, RefreshResult refresh) {
-        String[] labels = {
-            "host", address.label(), "address", address.as("host").toString()
-        };
-        if (address.kind().equals("host")) {
+                        drift.address().toString()));
+        health.hosts().forEach(host -> addHost(host.address(), cluster));
+        health.certificates().forEach(this::addCertificate);
+        if (cluster.swarm().isPresent() || cluster.swarmError().isPresent()) {
             text.flag(
-                    "skep_host_up",
-                    "Whether the host exists and is running.",
-                    observed instanceof Observed.Present && !observed.isStopped(),
-                    labels);
-        } else if (address.kind().equals("engine")) {
-            boolean running = observed instanceof Observed.Present engine
-                    && Values.boolOf(engine.values(), "running").orElse(true)
-                    && !refresh.context().observed(address.as("host")).isStopped();
-            text.flag("skep_engine_up", "Whether the host's engine is running and responds.", running, labels);
+                    "skep_swarm_up",
+                    "Whether a manager reported the swarm's status, which needs quorum.",
+                    cluster.swarm().isPresent());
         }
-        if (CertificateSummary.KINDS_WITH_CERTIFICATES.contains(address.kind())) {
-            Entries outputs = refresh.context().outputs(address);
-            CertificateSummary.expiry(outputs)
-                    .filter(expiry -> !expiry.isEmpty())
-                    .map(Instant::parse)
-                    .or(() -> Values.textOf(outputs, ClientType.CERTIFICATE).flatMap(CertificateExpiry::parse))
-                    .ifPresent(expiry -> addCertificate(
-                            address.kind().equals("tls") ? "tls_ca" : address.kind(), address.toString(), expiry));
-        }
-    }
-
-    /** Records that there is a swarm, but no manager responded. */
-    public StatusMetrics withUnresponsiveSwarm() {
-        addSwarmUp(false);
+        cluster.swarm().ifPresent(this::addSwarm);
         return this;
     }
 
-    /** Adds what a manager reported. */
-    public StatusMetrics withSwarm(SwarmStatus swarm) {
-        addSwarmUp(true);
+    private static List<String> labels(Problem problem) {
+        return List.of(
+                "severity",
+                problem.isError() ? "error" : "warning",
+                "check",
+                problem.check(),
+                "subject",
+                problem.subject().name());
+    }
+
+    private void addHost(Address host, ClusterReading cluster) {
+        String[] labels = {"host", host.label(), "address", host.toString()};
+        text.flag(
+                "skep_host_up",
+                "Whether the host exists, is running and responds.",
+                cluster.observed(host) instanceof Observed.Present present && !present.isStopped(),
+                labels);
+        if (cluster.state().resource(host.as("engine")).isPresent()) {
+            text.flag(
+                    "skep_engine_up",
+                    "Whether the host's engine is running and responds.",
+                    cluster.isEngineUp(host),
+                    labels);
+        }
+    }
+
+    private void addSwarm(SwarmStatus swarm) {
         text.gauge("skep_swarm_managers", "Managers in the swarm.", swarm.managerCount());
         text.gauge("skep_swarm_managers_reachable", "Managers that are reachable.", swarm.reachableManagerCount());
         text.gauge(
                 "skep_swarm_quorum_margin",
                 "How many more managers can fail before quorum is lost.",
                 swarm.quorumMargin());
-        swarm.caExpiry().ifPresent(expiry -> addCertificate("swarm_ca", swarm.id(), expiry));
+
         swarm.nodes().forEach(this::addNode);
         swarm.services().forEach(this::addService);
         for (SubnetUsage subnet : swarm.subnets()) {
@@ -129,11 +138,6 @@ public final class StatusMetrics {
             text.gauge("skep_subnet_addresses_used", "Addresses in use.", subnet.used(), labels);
             text.gauge("skep_subnet_addresses", "Usable addresses.", subnet.capacity(), labels);
         }
-        return this;
-    }
-
-    private void addSwarmUp(boolean up) {
-        text.flag("skep_swarm_up", "Whether a manager reported the swarm's status, which needs quorum.", up);
     }
 
     private void addNode(NodeStatus node) {
@@ -141,18 +145,13 @@ public final class StatusMetrics {
         text.flag(
                 "skep_node_ready",
                 "Whether the node is ready and, if it is a manager, reachable.",
-                node.state().equals("ready") && node.reachable(),
+                node.isUp(),
                 labels);
         text.flag(
                 "skep_node_active",
                 "Whether the node accepts new tasks.",
                 node.availability().equals("active"),
                 labels);
-        node.certificateExpiry()
-                .ifPresent(expiry -> addCertificate(
-                        "node",
-                        node.host().map(host -> host.as("node").toString()).orElse(node.id()),
-                        expiry));
     }
 
     private void addService(ServiceStatus service) {
@@ -177,15 +176,17 @@ public final class StatusMetrics {
                 labels);
     }
 
-    private void addCertificate(String kind, String name, Instant expiry) {
-        text.gauge(
-                "skep_certificate_expiry_timestamp_seconds",
-                "When the certificate expires.",
-                expiry.getEpochSecond(),
-                "kind",
-                kind,
-                "name",
-                name);
+    private void addCertificate(CertificateHealth certificate) {
+        certificate
+                .expires()
+                .ifPresent(expiry -> text.gauge(
+                        "skep_certificate_expiry_timestamp_seconds",
+                        "When the certificate expires.",
+                        expiry.getEpochSecond(),
+                        "kind",
+                        certificate.kind().name().toLowerCase(Locale.ROOT),
+                        "name",
+                        certificate.id()));
     }
 
     public String render() {

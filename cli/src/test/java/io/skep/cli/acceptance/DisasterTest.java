@@ -113,7 +113,7 @@ class DisasterTest {
 
         Result status = skep().run("status");
         assertThat(status.exitCode()).isEqualTo(1);
-        assertThat(status.text()).contains("lost quorum", "only 1 of its 3 managers responds", "skep swarm recover");
+        assertThat(status.text()).contains("lost quorum", "only 1 of its 3 managers responds", " swarm recover");
         Result plan = skep().run("plan");
         assertThat(plan.exitCode()).as(plan.text()).isIn(1, 8);
         assertThat(plan.text()).contains("lost quorum", "swarm recover");

@@ -161,7 +161,7 @@ class OwnKernelTest {
         gamma.exec("date -s '+100 days' && systemctl restart docker");
         awaitNodeState(gamma, "error");
         assertThat(example.skep().succeed("status"))
-                .contains("Node gamma is down. Its engine reports: ", "x509: certificate has expired");
+                .contains("Error: gamma: ", "its engine reports: ", "x509: certificate has expired");
         gamma.exec("date -s '-100 days'");
 
         Result plan = example.skep().run("plan", "-detailed-exitcode");

@@ -24,7 +24,7 @@ class BrokenClusterTest {
         Fleet fleet = new Fleet(directory, "");
         fleet.world.stopEngine("w-1");
         assertThat(fleet.runExpecting(1, "doctor")).contains("Error: w-1: its engine is not running");
-        assertThat(fleet.runSuccessfully("status")).contains("The engine on w-1 is not running");
+        assertThat(fleet.runSuccessfully("status")).contains("Error: w-1: its engine is not running");
         fleet.runSuccessfully("apply", "-auto-approve");
         fleet.runSuccessfully("doctor");
     }
@@ -40,7 +40,8 @@ class BrokenClusterTest {
     void flushed_firewall_rules_are_reported_until_the_engine_restarts() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.world.flushFirewall("w-0");
-        assertThat(fleet.runExpecting(1, "doctor")).contains("w-0: container networking is broken", "skep restart w-0");
+        assertThat(fleet.runExpecting(1, "doctor"))
+                .contains("w-0: container networking is broken", "On w-0, run: sudo systemctl restart docker");
         assertThat(fleet.runSuccessfully("status", "-json")).contains("w-0: container networking is broken");
         fleet.world.reboot("w-0", Duration.ZERO);
         fleet.runSuccessfully("doctor");
@@ -64,7 +65,7 @@ class BrokenClusterTest {
             fleet.runSuccessfully("ps");
         }
         assertThat(fleet.runSuccessfully("status"))
-                .contains("1/1", "Service till keeps failing: 2 tasks failed (exit 3)");
+                .contains("1/1", "Service till keeps failing: 1/1 tasks, 2 failed (exit 3)");
         assertThat(fleet.runSuccessfully("doctor")).contains("Warning: Service till keeps failing");
     }
 

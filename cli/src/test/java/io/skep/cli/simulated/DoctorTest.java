@@ -55,7 +55,8 @@ class DoctorTest {
                 .containsPattern("2377/tcp +to a\\nfrom b +open")
                 .containsPattern("7777/udp +to a +to b\\nfrom a +open\\nfrom b +open")
                 .containsPattern("Latency \\(ms\\) +to a +to b\\nfrom a +0.4\\nfrom b +0.4")
-                .contains("No problems found.");
+                .containsOnlyOnce("Warning: ")
+                .contains("Warning: The swarm will lose quorum if one reachable manager fails");
     }
 
     @Test
@@ -113,6 +114,6 @@ class DoctorTest {
         Left result = skep.type("doctor", "-no-ports");
 
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
-        assertThat(result.out()).contains("an apply has not finished changing engine.a");
+        assertThat(result.out()).contains("Error: engine.a has an unfinished change");
     }
 }

@@ -115,8 +115,8 @@ class DrainTest {
                 .contains("1 to change");
         assertThat(status.out())
                 .contains(
-                        "was drained by `skep drain` at 2",
-                        "Run `skep activate 'host.worker[\"delta\"]'` to schedule tasks");
+                        "delta: its node was drained by `skep drain`: it has taken no tasks since 2",
+                        " activate delta");
 
         assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
         assertThat(availability("delta")).isEqualTo("active");

@@ -128,7 +128,7 @@ class LegacySwarmTest {
                         "swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
         assertThat(runSuccessfully("status"))
                 .contains("legacy_swarm.alpha was changed outside of skep: running")
-                .contains("Legacy swarm container swarm-agent-master on alpha is not running.");
+                .contains("alpha: legacy swarm container swarm-agent-master is not running.");
         assertThat(runSuccessfully("status", "-json")).contains("\"pool\":{\"answers\":false,\"why\":");
     }
 
@@ -237,7 +237,7 @@ class LegacySwarmTest {
                 .containsPattern("alpha +manager +swarm-agent-master \\(unmanaged\\) +running")
                 .contains("Warning: alpha: the host is in a legacy swarm that skep did not create: "
                         + "swarm-agent-master, swarm-agent.")
-                .contains("Import it with `skep adopt`");
+                .contains("Import it with `skep ", " adopt`");
 
         assertThat(runSuccessfully("adopt")).contains("legacy_swarm (1): discovery, image, role");
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""

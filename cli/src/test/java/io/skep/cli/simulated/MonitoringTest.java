@@ -127,7 +127,7 @@ class MonitoringTest {
         assertThat(skep.type("stop", "c", "-auto-approve").exit()).isZero();
         assertThat(shortMetrics())
                 .contains("skep_swarm_quorum_margin 0\n", "skep_host_up{host=\"c\",address=\"host.m[\\\"c\\\"]\"} 0\n");
-        assertThat(skep.type("doctor", "-no-ports").out()).contains("run `skep start c`");
+        assertThat(skep.type("doctor", "-no-ports").out()).contains(" start c\n");
 
         Left started = skep.type("start", "c", "-auto-approve");
         assertThat(started.exit()).as(started.out() + started.err()).isZero();

@@ -80,7 +80,8 @@ class StatusTest {
                 .contains(
                         "Managers: 2 of 3 reachable; cannot tolerate a manager failure",
                         "The swarm will lose quorum if one reachable manager fails",
-                        "Node m-2 is down.");
+                        "Error: m-2: the host is unreachable")
+                .containsPattern("m-2 +\\S+ +unreachable");
     }
 
     @Test
@@ -92,7 +93,19 @@ class StatusTest {
                 .setStateAndError("error", "x509: certificate has expired or is not yet valid");
 
         assertThat(skep.type("status").out())
-                .contains("Node m-2 is down. Its engine reports: x509: certificate has expired or is not yet valid");
+                .contains("Error: m-2: ", "its engine reports: x509: certificate has expired or is not yet valid");
+    }
+
+    @Test
+    void turning_autolock_on_is_no_drift() throws IOException {
+        skep.type("apply", "-auto-approve");
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("swarm {}", "swarm { autolock = true }"));
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+
+        assertThat(skep.type("status").out()).contains("No drift.");
+        assertThat(skep.type("plan", "-refresh-only").out()).doesNotContain("locked");
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        assertThat(skep.type("plan").out()).doesNotContain("outside");
     }
 
     @Test
@@ -116,9 +129,9 @@ class StatusTest {
 
         assertThat(status).contains("Managers: 2 of 3 reachable", raftView);
         assertThat(status.replace(raftView, ""))
-                .contains("host.m[2] is stopped. Run `skep start")
-                .doesNotContain("outside of skep", "unreachable", "skep activate");
-        assertThat(skep.type("status", "-json").out()).contains("\"state\":\"stopped\"", "m-2 is stopped");
+                .contains("m-2: the host is stopped.", " start m-2")
+                .doesNotContain("outside of skep", "is unreachable", " activate");
+        assertThat(skep.type("status", "-json").out()).contains("\"state\":\"stopped\"", "m-2: the host is stopped");
     }
 
     @Test
@@ -127,9 +140,10 @@ class StatusTest {
         skep.type("stop", "-all", "-auto-approve");
 
         assertThat(skep.type("status").out())
-                .containsOnlyOnce("to start it.")
-                .contains("host.m[0] is stopped.", "The same applies to m-1, m-2.");
-        assertThat(skep.type("status", "-json").out()).contains("host.m[1] is stopped.", "host.m[2] is stopped.");
+                .containsOnlyOnce("the host is stopped.")
+                .contains("m-0: the host is stopped.", " start -all", "The same applies to m-1, m-2.");
+        assertThat(skep.type("status", "-json").out())
+                .contains("m-1: the host is stopped.", "m-2: the host is stopped.");
     }
 
     @Test
@@ -149,7 +163,7 @@ class StatusTest {
         assertThat(skep.type("doctor", "-no-ports", "-json").out()).contains("\"name\":\"database\"");
         assertThat(skep.type("audit").out()).contains("db (database)");
         assertThat(skep.type("stop", "database", "-auto-approve").exit()).isZero();
-        assertThat(skep.type("status").out()).contains("host.db is stopped.");
+        assertThat(skep.type("status").out()).contains("database: the host is stopped.");
     }
 
     @Test

@@ -61,7 +61,7 @@ class SwarmPreflightTest {
         Fleet fleet = new Fleet(directory, NO_RESTART_SERVICE);
         assertThat(fleet.runSuccessfully("drain", "-force", "w-0"))
                 .contains("would not replace the tasks of service till");
-        assertThat(fleet.runSuccessfully("status")).contains("till: 2/3 tasks");
+        assertThat(fleet.runSuccessfully("status")).contains("Service till is degraded: 2/3 tasks");
         fleet.runSuccessfully("apply", "-auto-approve");
 
         fleet.runSuccessfully("plan", "-detailed-exitcode");

@@ -106,7 +106,7 @@ class TlsTest {
         assertThat(skep.type("status", "-json").out())
                 .contains("\"certificate\":\"ends on 2027-01-01\",\"certificate_ends\":\"2027-01-01T");
         assertThat(skep.type("doctor", "-no-ports").out())
-                .contains("m-0: the engine's certificate expires on 2027-01-01");
+                .contains("The certificate of the engine on m-0 expires on 2027-01-01");
         assertThat(skep.type("plan").out()).contains("certificate = \"expires on 2027-01-01\" -> \"valid\"");
         assertSuccess(skep.type("apply", "-auto-approve"));
         assertNoChanges();

@@ -85,7 +85,7 @@ class UiBrowserTest {
 
             press("1");
             ui.world.cut("w-1", Duration.ofHours(1));
-            awaitText("w-1 is unreachable");
+            awaitText("w-1: the host is unreachable");
             assertThat(browser.getTitle()).isEqualTo("(1) shop · skep");
             assertThat(browser.executeScript("return window.sameDocument")).isEqualTo(true);
             assertThat(browser.manage().logs().get(LogType.BROWSER).getAll())
@@ -95,7 +95,7 @@ class UiBrowserTest {
 
             ui.stopServer();
             awaitText("The data below is stale.");
-            assertThat(text()).contains("w-1 is unreachable", "Disconnected");
+            assertThat(text()).contains("w-1: the host is unreachable", "Disconnected");
         }
     }
 

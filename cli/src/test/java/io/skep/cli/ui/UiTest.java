@@ -79,7 +79,7 @@ class UiTest {
                                     .findFirst()
                                     .orElseThrow()),
                             node -> node.withObject("/Spec/Labels").put("note", CANARY));
-            ui.awaitProblem("1 resource changed outside of skep");
+            ui.awaitFleet(fleet -> fleet.path("drift").size() == 1);
             ui.log("login " + CANARY + " canary-of-a-secret SWMTKN-1-canary");
 
             JsonNode logs = ui.await(
@@ -109,7 +109,7 @@ class UiTest {
 
             List.of("m-0", "m-1").forEach(name -> ui.world.cut(name, Duration.ofHours(1)));
 
-            ui.awaitProblem("2 hosts are unreachable");
+            ui.awaitProblem("m-0, m-1: the host is unreachable");
             ui.awaitProblem("The swarm does not respond");
             JsonNode broken = ui.awaitFleet(_ -> true);
             assertThat(broken.at("/sources/swarm/stale").asBoolean()).isTrue();
@@ -156,7 +156,7 @@ class UiTest {
                                     .put("Message", "a task failed"));
 
             assertThat(ui.awaitProblem("Service web has a paused update")
-                            .path("command")
+                            .at("/steps/0/command")
                             .asString())
                     .endsWith(" ps web -all");
             assertThat(ui.awaitFleet(_ -> true)
@@ -191,6 +191,11 @@ class UiTest {
             try {
                 during = ui.awaitFleet(fleet -> fleet.at("/operation/done").asInt(0) > 0
                         && fleet.at("/operation/running").toString().contains("w-3"));
+                assertThat(ui.skep.type("status").out())
+                        .contains("Running now: apply, by ")
+                        .doesNotContain("unfinished", "Error: ", "No drift");
+                assertThat(ui.skep.type("status", "-json").out()).contains("\"operation\":{\"name\":\"apply\"");
+                ui.run("doctor", "-no-ports");
             } finally {
                 proceed.countDown();
             }
@@ -215,8 +220,10 @@ class UiTest {
             ui.run("workspace", "new", "other");
             Map<Path, String> before = files();
 
-            assertThat(ui.awaitProblem("w-0 is stopped").path("command").asString())
-                    .endsWith(" start 'host.w[0]'");
+            assertThat(ui.awaitProblem("w-0: the host is stopped")
+                            .at("/steps/0/command")
+                            .asString())
+                    .endsWith(" start w-0");
             assertThat(files()).isEqualTo(before);
         }
     }

@@ -2,13 +2,15 @@ package io.skep.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.provision.doctor.Finding;
+import io.skep.cli.health.Problem;
+import io.skep.plans.failure.NextStep;
 import io.skep.provision.doctor.HostInspection;
 import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.SwarmPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -35,12 +37,20 @@ class DoctorViewTest {
                     new PortProbeResult("a", "b", GOSSIP, PortProbeResult.PortState.BLOCKED),
                     new PortProbeResult("b", "a", GOSSIP, PortProbeResult.PortState.OPEN)),
             List.of(),
-            List.of(new Finding(true, "port", "b", "7946/udp is not reached from a", "Open it")),
             List.of());
+    private static final ProblemsView PROBLEMS = new ProblemsView(
+            List.of(Problem.error(
+                    "port",
+                    Problem.Subject.of(Problem.SubjectKind.HOST, "b"),
+                    "7946/udp is not reached from a",
+                    "",
+                    List.of(new NextStep.Manual("Open it.")))),
+            Optional.empty(),
+            "skep");
 
     @Test
     void renders_hosts_then_ports_then_findings() {
-        assertThat(VIEW.text()).isEqualTo("""
+        assertThat(VIEW.text(PROBLEMS)).isEqualTo("""
                 HOST  ENGINE  SWARM   KERNEL  FREE     CLOCK  MTU
                 a     28.5.2  active  6.1     2000 MB  -9 s   1500
                 b     28.5.2  active  6.1     2000 MB  -9 s   1500
@@ -50,18 +60,20 @@ class DoctorViewTest {
                 from b    open
 
                 Error: b: 7946/udp is not reached from a.
-                  Open it.""");
+                  Next step:
+                    Open it.""");
     }
 
     @Test
     void reports_that_no_problems_were_found() {
-        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of(), List.of()).text())
+        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of())
+                        .text(new ProblemsView(List.of(), Optional.empty(), "skep")))
                 .endsWith("No problems found.");
     }
 
     @Test
     void renders_the_results_as_json() {
-        assertThat(VIEW.json())
+        assertThat(VIEW.json(PROBLEMS))
                 .contains("{\"from\":\"a\",\"to\":\"b\",\"port\":7946,\"protocol\":\"udp\",\"state\":\"blocked\"}")
                 .contains("{\"severity\":\"error\",\"check\":\"port\",\"host\":\"b\"")
                 .contains("\"clock_skew_milliseconds\":-9000");

@@ -1,10 +1,12 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,9 +14,6 @@ import java.util.Optional;
  * still in place. Reloading a firewall can remove them without the engine noticing.
  */
 public final class ContainerNetworking {
-    private static final String REMEDY =
-            "Restart the engine (skep restart HOST, or systemctl restart docker on the host), and keep firewall reloads from flushing Docker's rules";
-
     /**
      * The check script. It skips a rootless engine, which has its own network namespace. It supports both iptables
      * backends and nftables.
@@ -62,6 +61,9 @@ public final class ContainerNetworking {
                         "container networking is broken: "
                                 + String.join(
                                         "; ", result.stdout().strip().lines().toList()),
-                        REMEDY.replace("HOST", name)));
+                        List.of(
+                                new NextStep.Manual("Keep firewall reloads from flushing Docker's rules."),
+                                // `skep restart` would refuse a generic host, and a manager that the quorum needs.
+                                new NextStep.RunOnHost(name, "sudo systemctl restart docker"))));
     }
 }

@@ -35,7 +35,7 @@ final class DiskChecks {
                     "disk",
                     host,
                     "only " + inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
-                    "Free up space (for example with `docker system prune`), or move data_root"));
+                    "Free up space (for example with `docker image prune`), or enlarge the disk"));
         }
         checkImageSpace(host, inspection.disk()).filter(Finding::fatal).ifPresent(findings::add);
         String type = inspection.disk().type();
@@ -43,7 +43,9 @@ final class DiskChecks {
             findings.add(unsupportedFileSystem(host, type, "Set data_root to a directory on a local disk"));
         } else if (type.equals("xfs ftype=0")) {
             findings.add(unsupportedFileSystem(
-                    host, type, "Reformat it with `mkfs.xfs -n ftype=1`, or set data_root to another file system"));
+                    host,
+                    type,
+                    "Set data_root to a directory on another file system, such as ext4 or XFS with ftype=1"));
         }
         return findings;
     }
@@ -57,7 +59,7 @@ final class DiskChecks {
                     "disk",
                     host,
                     inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
-                    "Images and logs will soon fill the disk. Free up space, or move data_root"));
+                    "Images and logs will soon fill the disk. Free up space, or enlarge the disk"));
         }
         EngineDisk disk = inspection.disk();
         checkImageSpace(host, disk).filter(finding -> !finding.fatal()).ifPresent(findings::add);

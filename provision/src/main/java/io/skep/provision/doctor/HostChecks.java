@@ -63,16 +63,15 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
         if (inspection.swarmState().equals("error")
                 || inspection.swarmState().equals("locked")
                 || !inspection.swarmError().isBlank()) {
-            findings.add(
-                    new Finding(
-                            true,
-                            "swarm",
-                            host,
-                            "the engine reports this swarm status: "
-                                    + (inspection.swarmState() + " " + inspection.swarmError()).strip(),
-                            inspection.swarmState().equals("locked")
-                                    ? "Run `docker swarm unlock`, or set autolock = true so that `skep apply` unlocks it"
-                                    : "If the host is a node of the topology, `skep apply` makes it leave and rejoin the swarm"));
+            findings.add(new Finding(
+                    true,
+                    "swarm",
+                    host,
+                    "the engine reports this swarm status: "
+                            + (inspection.swarmState() + " " + inspection.swarmError()).strip(),
+                    inspection.swarmState().equals("locked")
+                            ? "Run `docker swarm unlock` on the host"
+                            : "Find the cause with `journalctl -u docker` on the host"));
         }
         if (!inspection.missingModules().isEmpty()) {
             findings.add(new Finding(
@@ -160,7 +159,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                 "pools",
                 host,
                 message,
-                "Nodes would lose access to that network. Choose another default_addr_pool or subnet");
+                "Nodes would lose access to that network. Choose another subnet or, before the swarm is initialized, another default_addr_pool");
     }
 
     private static Optional<String> findOverlap(HostInspection inspection, List<String> pools) {

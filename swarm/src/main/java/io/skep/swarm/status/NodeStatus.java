@@ -34,4 +34,14 @@ public record NodeStatus(
     public String name() {
         return host.map(Address::label).orElse(hostname);
     }
+
+    /** Returns whether the node is ready and, if it is a manager, reachable. */
+    public boolean isUp() {
+        return state.equals("ready") && reachable;
+    }
+
+    /** Returns {@code leader}, {@code manager} or {@code worker}. */
+    public String role() {
+        return leader ? "leader" : manager ? "manager" : "worker";
+    }
 }

@@ -1,8 +1,5 @@
 package io.skep.swarm.status;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /**
  * The status of a service and its tasks at one moment.
  *
@@ -11,6 +8,7 @@ import java.util.List;
  * @param running the number of running tasks or, for a job, of completed tasks
  * @param desired the desired number of tasks
  * @param updateState the engine's state for the current or last update, or an empty string if there is none
+ * @param startError why a task cannot start, such as {@code no suitable node (...)}, or an empty string
  */
 public record ServiceStatus(
         String name,
@@ -20,30 +18,11 @@ public record ServiceStatus(
         long desired,
         String updateState,
         String image,
-        TaskFailures failures) {
+        TaskFailures failures,
+        String startError) {
 
     /** Returns whether the service has at least the desired number of tasks. */
     public boolean hasAllTasks() {
         return running >= desired;
-    }
-
-    /** Returns one message per problem, each naming the service. The list is empty if the service is healthy. */
-    public List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        if (!hasAllTasks()) {
-            problems.add("Service " + name + ": " + running + "/" + desired + " tasks");
-        }
-        if (failures.count() > 0) {
-            problems.add("Service " + name
-                    + (failures.count() == 1
-                            ? " had a task fail recently"
-                            : " keeps failing: " + failures.count() + " tasks failed")
-                    + " (" + failures.lastError() + ")");
-        }
-        if (updateState.endsWith("paused")) {
-            problems.add("Service " + name + " has an update that is "
-                    + updateState.replace("rollback_paused", "paused while rolling back"));
-        }
-        return problems;
     }
 }

@@ -151,7 +151,8 @@ public final class SwarmStatusReader {
                             .asString(""),
                     TaskCounts.modeName(spec.path("Mode")).endsWith("job")
                             ? TaskFailures.NONE
-                            : TaskFailures.of(serviceTasks, context.now())));
+                            : TaskFailures.of(serviceTasks, context.now()),
+                    TaskCounts.startError(spec.path("Mode"), serviceTasks)));
         }
         statuses.sort(java.util.Comparator.comparing(ServiceStatus::name));
         return statuses;

@@ -1,6 +1,10 @@
 package io.skep.swarm.status;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -53,6 +57,23 @@ final class TaskCounts {
                 + nodesOf(tasks, "ready").stream()
                         .filter(node -> !running.contains(node))
                         .count();
+    }
+
+    /** Returns why the newest task of some slot was not placed or did not start, or an empty string. */
+    static String startError(JsonNode mode, List<ObjectNode> tasks) {
+        boolean isShort = actualCount(mode, tasks) < desiredCount(mode, tasks);
+        return tasks.stream()
+                .sorted(Comparator.comparing(task -> TaskFailures.parseTime(task.path("CreatedAt"))))
+                .collect(Collectors.toMap(TaskFailures::slot, task -> task, (_, newer) -> newer, TreeMap::new))
+                .values()
+                .stream()
+                .filter(task -> state(task).equals("pending")
+                        ? !Set.of("shutdown", "remove").contains(desiredState(task))
+                        : isShort && state(task).equals("rejected"))
+                .map(task -> task.path("Status").path("Err").asString(""))
+                .filter(error -> !error.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private static List<String> nodesOf(List<ObjectNode> tasks, String desired) {

@@ -78,7 +78,7 @@ public record TaskFailures(int count, String lastError) {
                 || (longRunning && state(task).equals("complete"));
     }
 
-    private static String slot(JsonNode task) {
+    static String slot(JsonNode task) {
         int slot = task.path("Slot").asInt(0);
         return slot > 0 ? Integer.toString(slot) : task.path("NodeID").asString("");
     }
@@ -91,7 +91,7 @@ public record TaskFailures(int count, String lastError) {
         return parseTime(task.path("Status").path("Timestamp"));
     }
 
-    private static Instant parseTime(JsonNode text) {
+    static Instant parseTime(JsonNode text) {
         return text.isString() ? Instant.parse(text.asString()) : Instant.EPOCH;
     }
 }

@@ -1,10 +1,16 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.ClusterReading;
+import io.skep.cli.health.HealthInputs;
+import io.skep.cli.health.RunningOperation;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.ProblemsView;
 import io.skep.plans.core.config.Topology;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,17 +43,23 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private ExitCode diagnose(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
+        Optional<RunningOperation> operation =
+                RunningOperation.read(session.backend().store());
         DoctorRun run = DoctorRun.run(session, topology, loaded, !noPorts, !noLatency);
-        boolean json = options.output().json();
+        ClusterHealth health = ClusterHealth.judge(HealthInputs.of(
+                ClusterReading.read(run.hosts().state(), run.hosts().refresh()),
+                operation.or(() -> RunningOperation.read(session.backend().store())),
+                run.findings()));
+        ProblemsView problems = ProblemsView.of(health, session.skep().invocation());
         session.skep()
                 .context()
                 .out()
                 .println(
-                        json
-                                ? run.view().json()
+                        options.output().json()
+                                ? run.view().json(problems)
                                 : run.view()
                                         .withDisplayNames(run.displayNames())
-                                        .text());
-        return run.isHealthy() ? ExitCode.SUCCESS : ExitCode.FAILED;
+                                        .text(problems));
+        return health.hasErrors() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 }

@@ -1,20 +1,17 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.view.DoctorView;
 import io.skep.cli.view.HostNames;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.doctor.CertificateChecks;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostChecks;
 import io.skep.provision.doctor.HostInspection;
@@ -34,13 +31,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
-/** The result of one {@code skep doctor} run. Hosts that do not exist yet are skipped. */
-record DoctorRun(DoctorView view, Map<String, String> displayNames) {
+/** The results of the checks that only {@code skep doctor} runs. Hosts that do not exist yet are skipped. */
+record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, Map<String, String> displayNames) {
 
     /** Inspects every existing host, then probes the ports and the latency between the hosts if requested. */
     static DoctorRun run(
@@ -75,10 +70,7 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
                     nodes.put(name, inspection);
                 }
                 findings.addAll(checks.of(name, inspection));
-                Optional<Resource> engine =
-                        Optional.ofNullable(topology.resources().get(host.as("engine")));
-                if (engine.isPresent()) {
-                    CertificateChecks.check(context, engine.get(), name).ifPresent(findings::add);
+                if (topology.resources().containsKey(host.as("engine"))) {
                     boolean isSwarmMember = topology.resources().containsKey(host.as("node"));
                     EnginePreflight.checkCurrentSettings(name, connection, isSwarmMember)
                             .forEach(problem -> findings.add(Finding.of(problem)));
@@ -91,25 +83,14 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
                 endpoints.add(ProbeEndpoint.of(
                         name, connection, inspection, context.outputs(host), requirements.isManager(host)));
             } catch (RemoteException e) {
-                String remedy = context.observed(host).isStopped()
-                        ? "If it is stopped, run `skep start " + name + "`, and otherwise `skep apply`"
-                        : "Fix the connection";
                 findings.add(new Finding(
                         true,
                         "reach",
                         name,
                         "the host is unreachable: " + e.getMessage(),
-                        remedy + ". All other checks of this host were skipped"));
+                        "Fix the connection. All other checks of this host were skipped"));
             }
         }
-        Set<String> unreachable = findings.stream()
-                .filter(finding -> finding.check().equals("reach"))
-                .map(Finding::host)
-                .collect(Collectors.toSet());
-        new ClusterHealth(hosts.state(), context)
-                .findings().stream()
-                        .filter(finding -> !unreachable.contains(finding.host()))
-                        .forEach(findings::add);
         findings.addAll(checks.compareHosts(inspections));
         requirements.checkOverlayMtu(nodes).ifPresent(findings::add);
         List<SwarmPort> requiredPorts = requirements.ports();
@@ -121,11 +102,7 @@ record DoctorRun(DoctorView view, Map<String, String> displayNames) {
         List<HostLatency> latencies = measureLatency ? LatencyProbe.measure(endpoints) : List.of();
         findings.addAll(HostLatency.findings(latencies));
         return new DoctorRun(
-                new DoctorView(inspections, requiredPorts, probes, latencies, findings, legacy), displayNames);
-    }
-
-    boolean isHealthy() {
-        return view.findings().stream().noneMatch(Finding::fatal);
+                hosts, findings, new DoctorView(inspections, requiredPorts, probes, latencies, legacy), displayNames);
     }
 
     private static Optional<Finding> checkUnmanagedLegacySwarm(String name, List<LegacyStatus> legacy) {

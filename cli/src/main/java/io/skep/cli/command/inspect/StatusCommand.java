@@ -3,33 +3,24 @@ package io.skep.cli.command.inspect;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.ClusterReading;
+import io.skep.cli.health.HealthInputs;
+import io.skep.cli.health.RunningOperation;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
-import io.skep.cli.terminal.NextStepFormat;
-import io.skep.cli.view.LegacySwarmView;
+import io.skep.cli.view.ProblemsView;
 import io.skep.cli.view.StatusJson;
 import io.skep.cli.view.StatusMetrics;
 import io.skep.cli.view.StatusView;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
-import io.skep.provision.doctor.Finding;
-import io.skep.swarm.legacy.LegacyStatus;
-import io.skep.swarm.legacy.LegacyStatusReader;
-import io.skep.swarm.status.SwarmStatus;
-import io.skep.swarm.status.SwarmStatusReader;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -78,6 +69,9 @@ public final class StatusCommand implements Callable<Integer> {
 
     private ExitCode showStatus(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
+        // Read before and after the state, because an apply may end or start in between.
+        Optional<RunningOperation> operation =
+                RunningOperation.read(session.backend().store());
         Optional<State> state = session.store().load();
         if (state.isEmpty() || state.get().resources().isEmpty()) {
             print(
@@ -94,38 +88,21 @@ public final class StatusCommand implements Callable<Integer> {
         EventListener progress = prometheus ? _ -> {} : session.reporter().display();
         RefreshResult refresh =
                 new RefreshOperation(session.operationContext(loaded.resolver(), progress)).run(state.get());
-        Optional<SwarmStatus> swarm = Optional.empty();
-        Optional<String> swarmError = Optional.empty();
-        List<LegacyStatus> legacy;
-        List<Finding> networking;
-        try (var legacyRead = FanOut.start(
-                        () -> LegacyStatusReader.readAll(refresh.context(), hostsWithRunningEngine(refresh)));
-                var networkingRead = FanOut.start(new ClusterHealth(state.get(), refresh.context())::checkNetworking)) {
-            try {
-                swarm = SwarmStatusReader.read(refresh.context());
-            } catch (RemoteException e) {
-                swarmError = Optional.of(e.getMessage()
-                        + (e.nextSteps().isEmpty() ? "" : ". " + NextStepFormat.block(e.nextSteps(), "skep")));
-            }
-            legacy = legacyRead.get();
-            networking = networkingRead.get();
-        }
-        Instant now = session.skep().context().clock().now();
-        StatusView status = new StatusView(state.get(), refresh, now, networking);
-        String text = status.render(swarm, swarmError, new LegacySwarmView(legacy));
+        ClusterReading cluster = ClusterReading.read(state.get(), refresh);
+        ClusterHealth health = ClusterHealth.judge(HealthInputs.of(
+                cluster,
+                operation.or(() -> RunningOperation.read(session.backend().store())),
+                List.of()));
         if (prometheus) {
-            StatusMetrics metrics = metrics(topology, state).withResources(refresh, status);
-            swarm.ifPresent(metrics::withSwarm);
-            swarmError.ifPresent(_ -> metrics.withUnresponsiveSwarm());
-            print(metrics.render());
+            print(metrics(topology, state).with(cluster, health).render());
             return ExitCode.SUCCESS;
         }
+        ProblemsView problems = ProblemsView.of(health, session.skep().invocation());
         print(
                 options.output().json()
-                        ? JsonWriter.toJson(
-                                StatusJson.of(state.get(), refresh, swarm, swarmError, legacy, status.problems()))
-                        : text);
-        return swarmError.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
+                        ? JsonWriter.toJson(StatusJson.of(cluster, problems))
+                        : new StatusView(cluster, health).render(problems));
+        return cluster.swarmError().isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 
     private StatusMetrics metrics(Topology topology, Optional<State> state) {
@@ -135,14 +112,6 @@ public final class StatusCommand implements Callable<Integer> {
                 skep.workspace().name(),
                 state,
                 skep.context().clock().now());
-    }
-
-    /** Returns the hosts whose engine is running. Querying a stopped engine would start it. */
-    private static List<Address> hostsWithRunningEngine(RefreshResult refresh) {
-        return refresh.context().outputs("host").keySet().stream()
-                .filter(host -> refresh.context().observed(host.as("engine")) instanceof Observed.Present engine
-                        && Values.boolOf(engine.values(), "running").orElse(true))
-                .toList();
     }
 
     private void print(String text) {

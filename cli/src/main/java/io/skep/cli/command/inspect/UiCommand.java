@@ -72,7 +72,7 @@ public final class UiCommand implements Callable<Integer> {
             throws InterruptedException {
         // The port checks start listeners on the hosts, which is too much for a page that is left open.
         FleetWatcher.Diagnosis doctor = (topology, loaded) ->
-                DoctorRun.run(session, topology, loaded, false, true).view().findings();
+                DoctorRun.run(session, topology, loaded, false, true).findings();
         CountDownLatch stopped = new CountDownLatch(1);
         try (FleetWatcher watcher = new FleetWatcher(session, initial, intervals, doctor);
                 UiServer server = UiServer.start(port, new FleetApi(watcher, session.skep()));

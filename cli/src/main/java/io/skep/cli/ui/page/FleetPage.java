@@ -1,14 +1,19 @@
 package io.skep.cli.ui.page;
 
+import io.skep.cli.health.CertificateHealth;
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.DriftedResource;
+import io.skep.cli.health.Problem;
+import io.skep.cli.health.RunningOperation;
 import io.skep.cli.ui.watch.FleetReadings;
 import io.skep.cli.ui.watch.Reading;
-import io.skep.cli.ui.watch.RunningOperation;
 import io.skep.cli.ui.watch.StateReading;
-import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.LockHolder;
+import io.skep.swarm.status.SubnetUsage;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.SwarmStatus;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,15 +32,14 @@ public record FleetPage(
         String invocation,
         boolean loading,
         Map<String, Freshness> sources,
-        List<Problem> problems,
+        List<ProblemRow> problems,
         Optional<RunningOperation> operation,
         Optional<QuorumRow> quorum,
         List<HostRow> hosts,
         List<ServiceRow> services,
         List<NetworkRow> networks,
         List<CertificateRow> certificates,
-        List<DriftRow> drift,
-        List<FindingRow> findings) {
+        List<DriftRow> drift) {
 
     /** When a source was last read, and whether it is currently read at all. */
     record Freshness(Optional<Instant> at, Optional<String> error, boolean stale, Polling polling) {
@@ -53,24 +57,51 @@ public record FleetPage(
     /** The managers, and how many more of them may fail. */
     record QuorumRow(long managers, long reachable, long margin) {}
 
+    /** The address use of one subnet. */
+    record NetworkRow(String name, String subnet, long used, long capacity, Tone tone) {
+        static NetworkRow of(SubnetUsage usage, ClusterHealth health) {
+            return new NetworkRow(
+                    usage.network(),
+                    usage.subnet(),
+                    usage.used(),
+                    usage.capacity(),
+                    Tone.of(health, Problem.SubjectKind.NETWORK, usage.network())
+                            .orElse(Tone.OK));
+        }
+    }
+
+    /** A certificate and its expiry. */
+    record CertificateRow(CertificateHealth.Purpose kind, String name, Instant expires, Tone tone) {
+        /** Returns all certificates, the first to expire first. */
+        static List<CertificateRow> list(ClusterHealth health) {
+            return health.certificates().stream()
+                    .flatMap(each -> each.expires().stream()
+                            .map(expires -> new CertificateRow(
+                                    each.kind(),
+                                    each.name(),
+                                    expires,
+                                    each.problem()
+                                            .map(problem -> Tone.of(problem.severity()))
+                                            .orElse(Tone.OK))))
+                    .sorted(Comparator.comparing(CertificateRow::expires).thenComparing(CertificateRow::kind))
+                    .toList();
+        }
+    }
+
+    /** A resource that was changed or removed outside of skep. */
+    record DriftRow(String address, boolean gone, List<String> attributes) {
+        static DriftRow of(DriftedResource drift) {
+            return new DriftRow(drift.address().toString(), drift.gone(), drift.attributes());
+        }
+    }
+
     public static FleetPage of(FleetReadings readings, String workspace, String invocation, Instant now) {
-        Optional<State> state = readings.state().value().map(StateReading::state);
-        Optional<SwarmStatus> swarm = readings.overview().map(SwarmOverview::status);
-        List<HostRow> hosts =
-                state.map(stored -> new HostRows(stored, readings).list()).orElse(List.of());
-        List<ServiceRow> services = readings.overview().map(ServiceRow::list).orElse(List.of());
-        List<NetworkRow> networks = swarm.stream()
-                .flatMap(status -> status.subnets().stream())
-                .map(NetworkRow::of)
-                .toList();
-        List<CertificateRow> certificates = CertificateRow.list(readings, now);
-        List<DriftRow> drift = readings.hosts()
-                .value()
-                .map(reading -> DriftRow.list(reading.refresh()))
-                .orElse(List.of());
+        ClusterHealth health = readings.judge(now);
+        Optional<SwarmOverview> overview = readings.overview();
+        Optional<SwarmStatus> swarm = overview.map(SwarmOverview::status);
         Polling slow = readings.isChanging() ? Polling.PAUSED : Polling.ON;
         return new FleetPage(
-                state.map(State::topology).orElse(""),
+                health.inputs().state().topology(),
                 workspace,
                 invocation,
                 !readings.swarm().isKnown()
@@ -81,18 +112,20 @@ public record FleetPage(
                         "swarm", Freshness.of(readings.swarm(), Polling.ON),
                         "hosts", Freshness.of(readings.hosts(), slow),
                         "doctor", Freshness.of(readings.doctor(), readings.doctorEnabled() ? slow : Polling.OFF)),
-                new Problems(readings, invocation).find(hosts, services, networks, certificates, drift),
+                ProblemRow.list(readings, health.problems(), invocation),
                 readings.state()
                         .value()
                         .flatMap(StateReading::operation)
                         .filter(operation -> operation.health() != LockHolder.Health.DEAD),
                 swarm.map(status ->
                         new QuorumRow(status.managerCount(), status.reachableManagerCount(), status.quorumMargin())),
-                hosts,
-                services,
-                networks,
-                certificates,
-                drift,
-                FindingRow.group(readings.doctor().value().orElse(List.of())));
+                HostRow.list(health, overview.map(SwarmOverview::nodes).orElse(Map.of())),
+                overview.map(found -> ServiceRow.list(found, health)).orElse(List.of()),
+                swarm.stream()
+                        .flatMap(status -> status.subnets().stream())
+                        .map(usage -> NetworkRow.of(usage, health))
+                        .toList(),
+                CertificateRow.list(health),
+                health.drift().stream().map(DriftRow::of).toList());
     }
 }

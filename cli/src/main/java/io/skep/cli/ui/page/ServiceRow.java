@@ -1,7 +1,9 @@
 package io.skep.cli.ui.page;
 
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.Problem;
+import io.skep.cli.health.ServiceCondition;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.TaskFailures;
 import io.skep.swarm.task.TaskInfo;
@@ -64,16 +66,14 @@ record ServiceRow(
         }
     }
 
-    private record Verdict(String status, Tone tone) {}
-
-    static List<ServiceRow> list(SwarmOverview swarm) {
+    static List<ServiceRow> list(SwarmOverview swarm, ClusterHealth health) {
         Map<String, List<TaskRow>> tasks = swarm.tasks().stream()
                 .filter(task -> !task.isFinished() || task.hasFailed())
                 .collect(
                         Collectors.groupingBy(TaskInfo::service, Collectors.mapping(TaskRow::of, Collectors.toList())));
         return swarm.status().services().stream()
                 .map(service -> {
-                    Verdict verdict = judge(service);
+                    ServiceCondition condition = ServiceCondition.of(service);
                     return new ServiceRow(
                             service.name(),
                             service.managed(),
@@ -82,8 +82,9 @@ record ServiceRow(
                             swarm.ports().getOrDefault(service.name(), List.of()),
                             service.running(),
                             service.desired(),
-                            verdict.status(),
-                            verdict.tone(),
+                            condition.label(),
+                            Tone.of(health, Problem.SubjectKind.SERVICE, service.name())
+                                    .orElseGet(() -> tone(condition)),
                             service.updateState(),
                             Optional.ofNullable(swarm.rollouts().get(service.name())),
                             service.failures(),
@@ -92,23 +93,12 @@ record ServiceRow(
                 .toList();
     }
 
-    private static Verdict judge(ServiceStatus service) {
-        boolean job = service.mode().endsWith("job");
-        if (service.updateState().endsWith("paused")) {
-            return new Verdict("update paused", Tone.ERROR);
-        } else if (!job && service.running() == 0 && service.desired() > 0) {
-            return new Verdict("down", Tone.ERROR);
-        } else if (service.failures().count() > 0) {
-            return new Verdict("failing", Tone.WARNING);
-        } else if (service.updateState().equals("updating")) {
-            return new Verdict("updating", Tone.BUSY);
-        } else if (service.updateState().equals("rollback_started")) {
-            return new Verdict("rolling back", Tone.WARNING);
-        } else if (!service.hasAllTasks()) {
-            return new Verdict(job ? "incomplete" : "degraded", Tone.WARNING);
-        }
-        return service.desired() == 0
-                ? new Verdict("no tasks", Tone.IDLE)
-                : new Verdict(job ? "complete" : "healthy", Tone.OK);
+    /** Returns the tone of a service that has no problem, if only because it is being changed or the swarm does not respond. */
+    private static Tone tone(ServiceCondition condition) {
+        return switch (condition) {
+            case HEALTHY, COMPLETE -> Tone.OK;
+            case NO_TASKS -> Tone.IDLE;
+            default -> Tone.BUSY;
+        };
     }
 }

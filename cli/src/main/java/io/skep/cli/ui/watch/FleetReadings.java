@@ -1,9 +1,15 @@
 package io.skep.cli.ui.watch;
 
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.ClusterReading;
+import io.skep.cli.health.HealthInputs;
+import io.skep.plans.core.state.State;
 import io.skep.provision.doctor.Finding;
 import io.skep.swarm.status.SwarmOverview;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The latest reading of each source.
@@ -14,13 +20,31 @@ import java.util.Optional;
 public record FleetReadings(
         Reading<StateReading> state,
         Reading<Optional<SwarmOverview>> swarm,
-        Reading<HostsReading> hosts,
+        Reading<ClusterReading> hosts,
         Reading<List<Finding>> doctor,
         boolean doctorEnabled) {
 
     /** Returns the last overview of the swarm, which may be stale. */
     public Optional<SwarmOverview> overview() {
         return swarm.value().flatMap(overview -> overview);
+    }
+
+    /** Judges the readings. Until the state has been read, it counts as empty. */
+    public ClusterHealth judge(Instant now) {
+        // The hosts are read more often than doctor runs, so their reading says which are reachable.
+        List<Finding> findings = doctor.value().orElse(List.of()).stream()
+                .filter(finding -> !finding.check().equals("reach"))
+                .toList();
+        return ClusterHealth.judge(new HealthInputs(
+                state.value()
+                        .map(StateReading::state)
+                        .orElseGet(() -> new State("none", 0, "", new TreeMap<>(), new TreeMap<>())),
+                state.value().flatMap(StateReading::operation),
+                hosts.value(),
+                overview().map(SwarmOverview::status),
+                swarm.error(),
+                findings,
+                now));
     }
 
     /** Returns whether another process is changing the cluster right now. */

@@ -1,11 +1,13 @@
 package io.skep.cli.ui.watch;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.health.ClusterReading;
 import io.skep.cli.session.CommandSession;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.refresh.HostAccess;
+import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.resource.Address;
 import io.skep.provision.doctor.Finding;
@@ -52,7 +54,7 @@ public final class FleetWatcher implements AutoCloseable {
     private final StateWatcher stateWatcher;
     private final Poller<StateReading> state;
     private final Poller<Optional<SwarmOverview>> swarm;
-    private final Poller<HostsReading> hosts;
+    private final Poller<ClusterReading> hosts;
     private final Poller<List<Finding>> doctor;
 
     /** Creates a watcher for a topology that was read without errors. Fails if the backend cannot be read. */
@@ -94,7 +96,11 @@ public final class FleetWatcher implements AutoCloseable {
             return;
         }
         Object trigger = trigger(stored, readings);
-        hosts.poll(() -> HostsReading.read(operationContext(stored), stored.state()), trigger, intervals.live());
+        hosts.poll(
+                () -> ClusterReading.read(
+                        stored.state(), new RefreshOperation(operationContext(stored)).run(stored.state())),
+                trigger,
+                intervals.live());
         if (readings.doctorEnabled() && readings.hosts().isKnown()) {
             doctor.poll(() -> diagnose(stored), trigger, intervals.live().multipliedBy(DOCTOR_PAUSE_INTERVALS));
         }

@@ -1,6 +1,7 @@
 package io.skep.cli.ui.watch;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.health.RunningOperation;
 import io.skep.plans.core.state.State;
 import java.util.Optional;
 

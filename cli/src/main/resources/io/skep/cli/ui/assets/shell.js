@@ -29,7 +29,7 @@ export const VIEWS = [
   { name: "networks", title: "Networks", path: "M9 3h6v5H9zM3 16h6v5H3zM15 16h6v5h-6zM12 8v4M6 16v-4h12v4", items: (fleet) => fleet.networks, render: networksView },
   { name: "certificates", title: "Certificates", path: "M12 3l7 3v6c0 4-3 7.5-7 9-4-1.5-7-5-7-9V6z", items: (fleet) => fleet.certificates, render: certificatesView },
   { name: "drift", title: "Drift", path: "M3 12h6l6-6h6M9 12l6 6h6", items: (fleet) => fleet.drift.map(() => ({ tone: "warning" })), render: driftView },
-  { name: "doctor", title: "Doctor", path: "M3 12h4l3-7 4 14 3-7h4", items: (fleet) => fleet.findings, render: doctorView },
+  { name: "doctor", title: "Doctor", path: "M3 12h4l3-7 4 14 3-7h4", items: () => [], render: doctorView },
 ];
 
 /** @type {[SourceName, string][]} */

@@ -3,12 +3,12 @@
 /** @typedef {"error" | "warning" | "busy" | "idle" | "ok"} Tone */
 /** @typedef {"state" | "swarm" | "hosts" | "doctor"} SourceName */
 /** @typedef {{at: ?string, error: ?string, stale: boolean, polling: "on" | "paused" | "off"}} Freshness */
-/** @typedef {{tone: Tone, title: string, detail: string, command: string, view: string, subject: string}} Problem */
+/** @typedef {{text: string, command: string}} Step */
+/** @typedef {{tone: Tone, check: string, title: string, detail: string, steps: Step[], view: string, subjects: string[]}} Problem */
 /** @typedef {{nanoCpus: number, memoryBytes: number}} Resources */
 /** @typedef {{name: string, subnet: string, used: number, capacity: number, tone: Tone}} Network */
 /** @typedef {{kind: "swarm_ca" | "node" | "tls_ca" | "engine" | "client", name: string, expires: string, tone: Tone}} Certificate */
 /** @typedef {{address: string, gone: boolean, attributes: string[]}} Drift */
-/** @typedef {{tone: Tone, check: string, hosts: string[], message: string, remedy: string}} Finding */
 
 /**
  * @typedef {object} Operation
@@ -83,7 +83,6 @@
  * @property {Network[]} networks
  * @property {Certificate[]} certificates
  * @property {Drift[]} drift
- * @property {Finding[]} findings
  */
 
 /** @typedef {{task: string, at: string, stderr: boolean, text: string}} LogLine */

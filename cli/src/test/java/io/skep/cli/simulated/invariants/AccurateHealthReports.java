@@ -1,15 +1,15 @@
 package io.skep.cli.simulated.invariants;
 
 import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.ClusterReading;
+import io.skep.cli.health.HealthInputs;
+import io.skep.cli.health.Problem;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.simulation.SimulationHarness;
-import io.skep.cli.view.LegacySwarmView;
-import io.skep.cli.view.StatusView;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
-import io.skep.provision.doctor.Finding;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,21 +36,25 @@ public final class AccurateHealthReports implements Invariant {
             return Optional.empty();
         }
         RefreshResult refresh = new RefreshOperation(harness.operationContext()).run(state.orElseThrow());
-        ClusterHealth health = new ClusterHealth(state.orElseThrow(), refresh.context());
-        List<String> doctorHosts = health.findings().stream()
-                .filter(Finding::fatal)
-                .map(Finding::host)
-                .toList();
-        // Omit the swarm's own report, so that status cannot pass only because the managers happen to mention the host.
-        StatusView status =
-                new StatusView(state.orElseThrow(), refresh, refresh.context().now(), health.checkNetworking());
-        status.render(Optional.empty(), Optional.empty(), new LegacySwarmView(List.of()));
-        String problems = String.join("\n", status.problems());
+        // Omit the swarm's own report, so that a host does not count only because the managers happen to mention it.
+        ClusterReading cluster = ClusterReading.read(state.orElseThrow(), refresh);
+        List<Problem> problems = ClusterHealth.judge(new HealthInputs(
+                        state.orElseThrow(),
+                        Optional.empty(),
+                        Optional.of(cluster),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        refresh.context().now()))
+                .problems();
+        List<String> reported =
+                problems.stream().filter(Problem::isError).map(Problem::host).toList();
         return brokenHosts(world, state.orElseThrow()).stream()
                 .filter(broken::contains)
-                .filter(host -> !doctorHosts.contains(host) || !problems.contains(host))
+                .filter(host -> !reported.contains(host))
                 .findFirst()
-                .map(host -> host + " is broken; doctor reports " + doctorHosts + ", and status reports: " + problems);
+                .map(host -> host + " is broken, but the problems are "
+                        + problems.stream().map(Problem::sentence).toList());
     }
 
     /**

@@ -6,9 +6,13 @@ import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -28,8 +32,20 @@ public final class RefreshOperation {
      * unreachable and does not fail the refresh.
      */
     public RefreshResult run(State state) throws InterruptedException {
+        return run(state, new TreeMap<>(), state.topology());
+    }
+
+    /**
+     * Also reads the given resources of the topology, as they are configured. Where that differs from the state, the difference is not drift.
+     */
+    public RefreshResult run(State state, SortedMap<Address, Resource> configured, String topology)
+            throws InterruptedException {
         Refresher refresher = new Refresher(context);
-        RefreshSnapshot refresh = refresher.refresh(state, new TreeMap<>(), state.topology());
+        RefreshSnapshot refresh = refresher.refresh(state, configured, topology);
+        SortedSet<Address> comparable = new TreeSet<>(state.resources().keySet());
+        configured.forEach((address, resource) -> state.resource(address)
+                .filter(stored -> !stored.spec().equals(resource.spec()))
+                .ifPresent(_ -> comparable.remove(address)));
         PlanInputs inputs = new PlanInputs(
                 new TreeMap<>(),
                 state,
@@ -40,8 +56,6 @@ public final class RefreshOperation {
                 PlanOptions.of(PlanOptions.Mode.REFRESH_ONLY),
                 Directives.NONE);
         return new RefreshResult(
-                refresh.observed(),
-                Drift.detect(inputs, new TreeSet<>(state.resources().keySet())),
-                refresher.readContext(state, refresh));
+                refresh.observed(), Drift.detect(inputs, comparable), refresher.readContext(state, refresh));
     }
 }

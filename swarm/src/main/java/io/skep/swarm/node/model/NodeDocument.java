@@ -62,7 +62,9 @@ public final class NodeDocument {
         JsonNode spec = entry.path("Spec");
         Entries reference = target.spec();
         ObservedValues values = new ObservedValues();
-        if (locked || target.desired().filter(NodeDocument::mayBeLocked).isPresent()) {
+        if (locked
+                || mayBeLocked(target.desired().orElse(Entries.NONE))
+                || mayBeLocked(target.stored().orElse(Entries.NONE))) {
             values.put(LOCKED, Values.bool(locked));
         }
         if (Values.boolOf(target.desired().orElse(reference), EXCLUSIVE).orElse(false)) {

@@ -1,14 +1,14 @@
 // The views of networks, certificates, drift and doctor's findings.
 
 import { element } from "../dom.js";
-import { capitalize, matches } from "../format.js";
+import { matches } from "../format.js";
 import { table, worstFirst } from "../table.js";
-import { badge, card, command, empty, heading, meter, prose, time, toneIcon } from "../widgets.js";
+import { badge, card, command, empty, heading, meter, time } from "../widgets.js";
+import { problemCard } from "./problems.js";
 
-/** @import {Finding, Page} from "../types.js" */
+/** @import {Page} from "../types.js" */
 
 const CERTIFICATE_KINDS = { swarm_ca: "Swarm CA", node: "Swarm node", tls_ca: "TLS CA", engine: "Engine", client: "Client" };
-const MAX_HOSTS = 12;
 
 /** @param {Page} page */
 export function findNetworks(page) {
@@ -43,7 +43,7 @@ export function certificatesView(page) {
     {
       title: "Status",
       value: ({ tone }) => tone,
-      cell: ({ tone }) => badge(tone, tone === "ok" ? "valid" : tone === "error" ? "expired" : "expires soon"),
+      cell: ({ tone, expires }) => badge(tone, tone === "ok" ? "valid" : Date.parse(expires) < Date.now() ? "expired" : "to renew"),
     },
     { title: "Kind", value: ({ kind }) => CERTIFICATE_KINDS[kind] },
     { title: "Expires", value: ({ expires }) => expires, cell: ({ expires }) => time(expires) },
@@ -73,49 +73,19 @@ export function driftView(page) {
   ];
 }
 
-/**
- * @param {Page} page
- * @param {Finding[]} findings
- */
-export function findingCard(page, findings) {
-  const items = findings
-    .filter((finding) => matches(page.query, [finding.check, finding.message, ...finding.hosts]))
-    .map(({ tone, check, hosts, message, remedy }) =>
-      element(
-        `li.problem.${tone}`,
-        {},
-        toneIcon(tone),
-        element(
-          ".problem-text",
-          {},
-          element("span.name", {}, capitalize(message)),
-          element("p", {}, prose(remedy)),
-          element(
-            "span.chips",
-            {},
-            hosts.slice(0, MAX_HOSTS).map((host) => element("span.chip", {}, host)),
-            hosts.length > MAX_HOSTS && `and ${hosts.length - MAX_HOSTS} more`,
-          ),
-        ),
-        element("span.note", {}, check),
-      ),
-    );
-  const off = page.fleet.sources.doctor.polling === "off";
-  return card(
-    page,
-    { title: "Findings", source: "doctor", note: command(page, `${page.fleet.invocation} doctor`) },
-    items.length > 0
-      ? element("ul.problems", {}, items)
-      : off
-        ? element("p.empty", {}, "These checks are turned off by -doctor-interval=0.")
-        : empty(page, "doctor", "Doctor found nothing."),
-  );
-}
-
 /** @param {Page} page */
 export function doctorView(page) {
+  const { problems, sources, invocation } = page.fleet;
+  const off = sources.doctor.polling === "off";
   return [
-    heading("Doctor", "Checks of clocks, disks, kernels, DNS and engines. Run the command to check the ports between hosts too."),
-    findingCard(page, page.fleet.findings),
+    heading("Doctor", "The problems, with the checks of clocks, disks, kernels, DNS and engines. Run the command to check the ports between hosts too."),
+    problemCard(page, problems),
+    card(
+      page,
+      { title: "Checks", source: "doctor", note: command(page, `${invocation} doctor`) },
+      off
+        ? element("p.empty", {}, "The checks of the hosts are turned off by -doctor-interval=0.")
+        : empty(page, "doctor", problems.length > 0 ? "The findings are among the problems above." : "Doctor found nothing."),
+    ),
   ];
 }

@@ -4,8 +4,7 @@ import { element } from "../dom.js";
 import { collator, count, cpus, gibibytes, matches, shellQuote } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, command, empty, facts, heading, itemLink, meter, route, time } from "../widgets.js";
-import { findingCard } from "./checks.js";
-import { problemCard } from "./problems.js";
+import { problemCard, problemsOf } from "./problems.js";
 import { taskCard, tasksByHost } from "./tasks.js";
 
 /** @import {Host, Page} from "../types.js" */
@@ -129,10 +128,9 @@ export function hostView(page, id) {
   if (!host) return [heading(id, "This host is not in the state.")];
   const certificates = fleet.certificates.filter((certificate) => certificate.name === host.name);
   const expiry = (/** @type {string} */ kind) => certificates.filter((each) => each.kind === kind).map((each) => time(each.expires))[0];
-  const findings = fleet.findings.filter((finding) => finding.hosts.includes(host.alias || host.name));
   return [
     heading(host.name, host.reason || host.id, badge(host.tone, host.status)),
-    problemCard(page, fleet.problems.filter((problem) => problem.view === "hosts" && problem.subject === id)),
+    problemCard(page, problemsOf(page, "hosts", id)),
     card(
       page,
       { title: "Details", source: hostSource(page), note: host.driver && command(page, `${fleet.invocation} ssh ${shellQuote(host.id)}`) },
@@ -149,7 +147,6 @@ export function hostView(page, id) {
         ["Labels", labels(host)],
       ]),
     ),
-    findings.length > 0 && findingCard(page, findings),
     host.node && taskCard(page, tasksByHost(fleet).get(id) ?? []),
   ];
 }

@@ -10,34 +10,55 @@ const INITIAL_PROBLEMS = 6;
 const MAX_STEPS = 8;
 
 /**
+ * Returns the problems of one host or service.
+ *
+ * @param {Page} page
+ * @param {string} view
+ * @param {string} subject
+ */
+export function problemsOf(page, view, subject) {
+  return page.fleet.problems.filter((problem) => problem.view === view && problem.subjects.includes(subject));
+}
+
+/**
  * @param {Page} page
  * @param {Problem[]} problems
  */
 export function problemCard(page, problems) {
-  const found = problems.filter((problem) => matches(page.query, [problem.title, problem.detail]));
+  const found = problems.filter((problem) => matches(page.query, [problem.check, problem.title, problem.detail, ...problem.subjects]));
   const shown = page.expanded.has("problems") ? found : found.slice(0, INITIAL_PROBLEMS);
-  const items = shown.map((problem) =>
-    element(
-      `li.problem.${problem.tone}`,
-      { "data-key": problem.title },
-      toneIcon(problem.tone),
-      element(
-        ".problem-text",
-        {},
-        problem.view ? itemLink(route(problem.view, problem.subject), problem.title) : element("span.name", {}, problem.title),
-        problem.detail && element("p", {}, prose(problem.detail)),
-      ),
-      command(page, problem.command),
-    ),
-  );
   return (
     found.length > 0 &&
     card(
       page,
       { title: "Problems", source: "state" },
-      element("ul.problems", {}, items),
+      element("ul.problems", {}, shown.map((problem) => problemItem(page, problem))),
       shown.length < found.length && showAll("problems", `Show all ${found.length}`),
     )
+  );
+}
+
+/**
+ * @param {Page} page
+ * @param {Problem} problem
+ */
+function problemItem(page, { tone, title, detail, steps, view, subjects }) {
+  const subject = subjects.length === 1 && (view === "hosts" || view === "services") ? subjects[0] : "";
+  return element(
+    `li.problem.${tone}`,
+    { "data-key": title },
+    toneIcon(tone),
+    element(
+      ".problem-text",
+      {},
+      view ? itemLink(route(view, subject), title) : element("span.name", {}, title),
+      detail && element("p", {}, prose(detail)),
+    ),
+    element(
+      "ol.steps",
+      { "aria-label": "Next steps" },
+      steps.map((step) => element("li", {}, step.text && element("span", {}, prose(step.text)), step.command && command(page, step.command))),
+    ),
   );
 }
 

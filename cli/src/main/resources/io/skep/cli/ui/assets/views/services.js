@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { count, matches, relative, shellQuote, sum } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, command, empty, facts, heading, itemLink, meter, prose, route } from "../widgets.js";
-import { problemCard } from "./problems.js";
+import { problemCard, problemsOf } from "./problems.js";
 import { image, taskCard } from "./tasks.js";
 
 /** @import {LogLine, Page, Service} from "../types.js" */
@@ -66,7 +66,7 @@ export function serviceView(page, name) {
   if (!service) return [heading(name), empty(page, "swarm", "The swarm has no such service.")];
   return [
     heading(name, service.image, badge(service.tone, service.status)),
-    problemCard(page, fleet.problems.filter((problem) => problem.view === "services" && problem.subject === name)),
+    problemCard(page, problemsOf(page, "services", name)),
     card(
       page,
       { title: "Details", source: "swarm" },

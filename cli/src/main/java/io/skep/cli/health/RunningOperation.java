@@ -1,7 +1,8 @@
-package io.skep.cli.ui.watch;
+package io.skep.cli.health;
 
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.LockRecord;
+import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.LockHolder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,8 +35,21 @@ public record RunningOperation(
 
     private static final int RECENT_STEPS = 8;
 
+    /** Reads the holder of the lock, without taking it. */
+    public static Optional<RunningOperation> read(BackendStateStore store) {
+        return store.leases()
+                .holder()
+                .map(holder -> of(
+                        holder.record(),
+                        store.leases().health(holder),
+                        store.generations()
+                                .latestSerial()
+                                .map(store.generations()::readJournal)
+                                .orElse(List.of())));
+    }
+
     /** Describes the holder of the lock. The latest journal counts only if that holder opened it. */
-    static RunningOperation of(LockRecord lock, LockHolder.Health health, List<JournalEntry> latestJournal) {
+    public static RunningOperation of(LockRecord lock, LockHolder.Health health, List<JournalEntry> latestJournal) {
         boolean changing = latestJournal.stream()
                 .anyMatch(entry -> entry instanceof JournalEntry.Opened opened
                         && opened.pid() == lock.pid()

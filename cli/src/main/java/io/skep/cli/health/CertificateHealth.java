@@ -1,0 +1,160 @@
+package io.skep.cli.health;
+
+import io.skep.cli.view.diff.StatusWording;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.tls.ClientType;
+import io.skep.provision.tls.ServerCertificate;
+import io.skep.swarm.status.CertificateExpiry;
+import io.skep.swarm.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A certificate of the swarm or of the TLS resources.
+ *
+ * @param id the address of its resource; for the swarm's CA, the swarm's ID
+ * @param expires empty if the certificate is missing
+ */
+public record CertificateHealth(
+        Purpose kind, String name, String id, Optional<Instant> expires, Optional<Problem> problem) {
+
+    /** What a certificate is for. */
+    public enum Purpose {
+        SWARM_CA,
+        NODE,
+        TLS_CA,
+        ENGINE,
+        CLIENT
+    }
+
+    private static final String CHECK = "certificate";
+    private static final Duration CA_NOTICE = Duration.ofDays(30);
+
+    /** An engine renews its node certificate by itself, so only the last day is a reason to worry. */
+    private static final Duration NODE_NOTICE = Duration.ofDays(1);
+
+    private static final Map<String, Purpose> BY_RESOURCE_KIND =
+            Map.of("tls", Purpose.TLS_CA, "engine", Purpose.ENGINE, "client", Purpose.CLIENT);
+
+    static List<CertificateHealth> judgeAll(HealthInputs inputs, Remedies remedies) {
+        List<CertificateHealth> all = new ArrayList<>();
+        inputs.swarm()
+                .ifPresent(swarm -> swarm.caExpiry()
+                        .ifPresent(expiry -> all.add(new CertificateHealth(
+                                Purpose.SWARM_CA,
+                                "swarm",
+                                swarm.id(),
+                                Optional.of(expiry),
+                                ending(
+                                        "swarm",
+                                        "The swarm CA certificate",
+                                        expiry,
+                                        inputs.now(),
+                                        CA_NOTICE,
+                                        Problem.manual("Change rotate.ca in the swarm block.", remedies.apply()))))));
+        inputs.cluster().ifPresent(cluster -> {
+            cluster.swarm().stream()
+                    .flatMap(swarm -> swarm.nodes().stream())
+                    .forEach(node ->
+                            node.certificateExpiry().ifPresent(expiry -> all.add(ofNode(node, expiry, inputs.now()))));
+            cluster.state().resources().keySet().stream()
+                    .filter(address -> BY_RESOURCE_KIND.containsKey(address.kind()))
+                    .map(address -> ofResource(address, cluster, remedies))
+                    .filter(found -> found.expires.isPresent() || found.problem.isPresent())
+                    .forEach(all::add);
+        });
+        return all;
+    }
+
+    private static CertificateHealth ofNode(NodeStatus node, Instant expiry, Instant now) {
+        return new CertificateHealth(
+                Purpose.NODE,
+                node.name(),
+                node.host().map(host -> host.as("node").toString()).orElse(node.id()),
+                Optional.of(expiry),
+                ending(
+                        node.name(),
+                        "The certificate of node " + node.name(),
+                        expiry,
+                        now,
+                        NODE_NOTICE,
+                        Problem.manual("Check that the host can reach a manager, so that its engine can renew it.")));
+    }
+
+    private static Optional<Problem> ending(
+            String name, String title, Instant expiry, Instant now, Duration notice, List<NextStep> steps) {
+        boolean expired = !expiry.isAfter(now);
+        return Optional.of(problem(expired, name, title + (expired ? " expired at " : " expires at ") + expiry, steps))
+                .filter(_ -> expiry.isBefore(now.plus(notice)));
+    }
+
+    private static CertificateHealth ofResource(Address address, ClusterReading cluster, Remedies remedies) {
+        Purpose kind = Objects.requireNonNull(BY_RESOURCE_KIND.get(address.kind()));
+        Entries outputs = cluster.refresh().context().outputs(address);
+        return new CertificateHealth(
+                kind,
+                address.label(),
+                address.toString(),
+                expiry(outputs)
+                        .filter(expiry -> !expiry.isEmpty())
+                        .map(Instant::parse)
+                        .or(() -> Values.textOf(outputs, ClientType.CERTIFICATE).flatMap(CertificateExpiry::parse)),
+                status(address, cluster.observed(address))
+                        .filter(status -> !status.equals(ServerCertificate.VALID))
+                        .map(status -> problem(
+                                kind == Purpose.ENGINE && !status.startsWith("ends on "),
+                                address.label(),
+                                describe(kind, address, status),
+                                remedies.apply())));
+    }
+
+    private static Problem problem(boolean isError, String name, String message, List<NextStep> steps) {
+        return new Problem(
+                isError ? Severity.ERROR : Severity.WARNING,
+                CHECK,
+                Problem.Subject.of(Problem.SubjectKind.CERTIFICATE, name),
+                message,
+                "",
+                steps);
+    }
+
+    /** Returns the expiry time from a resource's outputs. */
+    public static Optional<String> expiry(Entries outputs) {
+        return Values.textOf(outputs, "certificate_expires").or(() -> Values.textOf(outputs, "expires"));
+    }
+
+    /** Returns the status of a resource's certificate in its stored wording, or empty if it has none. */
+    public static Optional<String> status(Address address, Observed observed) {
+        return BY_RESOURCE_KIND.containsKey(address.kind())
+                        && observed instanceof Observed.Present(Entries values, Entries _)
+                ? Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CHECK)
+                : Optional.empty();
+    }
+
+    /** Returns whether an attribute is a certificate's status, which changes without anyone's doing. */
+    static boolean isStatus(Address address, String path) {
+        return BY_RESOURCE_KIND.containsKey(address.kind()) && (path.equals(CHECK) || path.equals("tls." + CHECK));
+    }
+
+    private static String describe(Purpose kind, Address address, String status) {
+        String subject = switch (kind) {
+            case ENGINE -> "The certificate of the engine on " + address.label();
+            case CLIENT -> "The certificate of client " + address.name();
+            default -> "The certificate authority";
+        };
+        String predicate = status.matches("(ends|expired|lacks|trusts) .*")
+                ? " " + status.replaceFirst("^lacks ", "is missing ")
+                : (kind == Purpose.TLS_CA ? ": " : " is ") + status;
+        return subject + StatusWording.reword(predicate);
+    }
+}

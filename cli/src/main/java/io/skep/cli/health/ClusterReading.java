@@ -1,0 +1,76 @@
+package io.skep.cli.health;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.refresh.RefreshResult;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.status.SwarmStatusReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Everything that the judgement of health reads from the hosts and the managers at one moment.
+ *
+ * @param state the state that was refreshed
+ * @param swarm empty if there is no swarm, or no manager responded
+ * @param swarmError why no manager responded
+ * @param outageSteps what the search for a manager advises then
+ */
+public record ClusterReading(
+        State state,
+        RefreshResult refresh,
+        SortedMap<Address, HostProbe> probes,
+        Optional<SwarmStatus> swarm,
+        Optional<String> swarmError,
+        List<NextStep> outageSteps) {
+
+    /** Reads what a refresh leaves out. Changes nothing, and does not fail if a host or the swarm does not respond. */
+    public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
+        ReadContext context = refresh.context();
+        List<Address> hosts = state.resources().keySet().stream()
+                .filter(address -> address.kind().equals("host"))
+                .toList();
+        try (var probing = FanOut.start(() -> FanOut.map(hosts, host -> HostProbe.read(state, context, host)))) {
+            Optional<SwarmStatus> swarm = Optional.empty();
+            Optional<String> swarmError = Optional.empty();
+            List<NextStep> outageSteps = List.of();
+            try {
+                swarm = SwarmStatusReader.read(context);
+            } catch (RemoteException e) {
+                swarmError = Optional.of(String.valueOf(e.getMessage()));
+                outageSteps = e.nextSteps();
+            }
+            SortedMap<Address, HostProbe> probes = new TreeMap<>();
+            probing.get().forEach(probe -> probes.put(probe.host(), probe));
+            return new ClusterReading(state, refresh, probes, swarm, swarmError, outageSteps);
+        }
+    }
+
+    /** Returns what was observed of a resource. A host that does not respond is unreachable, whatever its driver says. */
+    public Observed observed(Address address) {
+        return Optional.ofNullable(probes.get(address))
+                .flatMap(HostProbe::unreachable)
+                .<Observed>map(Observed.Unreachable::new)
+                .orElseGet(() -> refresh.context().observed(address));
+    }
+
+    /** Returns whether a host's engine runs and responds. */
+    public boolean isEngineUp(Address host) {
+        return HostProbe.isEngineRunning(refresh.context(), host);
+    }
+
+    /** Returns the legacy swarm containers of all hosts. */
+    public List<LegacyStatus> legacy() {
+        return probes.values().stream()
+                .flatMap(probe -> probe.legacy().stream())
+                .toList();
+    }
+}

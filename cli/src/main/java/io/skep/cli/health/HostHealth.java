@@ -1,0 +1,120 @@
+package io.skep.cli.health;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.node.model.ManualDrain;
+import io.skep.swarm.status.NodeStatus;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The condition of a host of the state.
+ *
+ * @param name the host's {@code name} attribute
+ * @param detail why the host is in this condition; may be empty
+ * @param node what the managers last reported of its node
+ */
+public record HostHealth(
+        Address address, String name, HostCondition condition, String detail, Optional<NodeStatus> node) {
+
+    private record Verdict(HostCondition condition, String detail) {
+        Verdict(HostCondition condition) {
+            this(condition, "");
+        }
+    }
+
+    static List<HostHealth> judgeAll(HealthInputs inputs) {
+        // The swarm may have been read with an older state, in which a new node had no host yet.
+        Map<String, NodeStatus> nodes = new HashMap<>();
+        inputs.swarm().ifPresent(swarm -> swarm.nodes().forEach(node -> nodes.put(node.id(), node)));
+        return inputs.state().resources().keySet().stream()
+                .filter(address -> address.kind().equals("host"))
+                .map(host -> {
+                    Optional<NodeStatus> node =
+                            inputs.storedOutput(host.as("node"), "node_id").map(nodes::get);
+                    Verdict verdict = judge(
+                            inputs, host, node.filter(_ -> inputs.swarmError().isEmpty()));
+                    String name = inputs.storedOutput(host, "name").orElse(host.label());
+                    return new HostHealth(host, name, verdict.condition(), verdict.detail(), node);
+                })
+                .toList();
+    }
+
+    Problem.Subject subject() {
+        return new Problem.Subject(Problem.SubjectKind.HOST, name, address.toString());
+    }
+
+    private static Verdict judge(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
+        boolean pending = Stream.of(host, host.as("engine"), host.as("node")).anyMatch(inputs::isPending);
+        if (pending && inputs.isChanging()) {
+            return new Verdict(HostCondition.CHANGING);
+        }
+        return inputs.observed(host)
+                .flatMap(HostHealth::hostFault)
+                .or(() -> inputs.observed(host.as("engine")).flatMap(HostHealth::engineFault))
+                .or(() -> nodeFault(inputs, host, node))
+                .orElseGet(() -> pending ? new Verdict(HostCondition.UNFINISHED) : working(inputs, host, node));
+    }
+
+    private static Optional<Verdict> hostFault(Observed host) {
+        return switch (host) {
+            case Observed.Absent _ -> Optional.of(new Verdict(HostCondition.MISSING));
+            case Observed.Foreign foreign -> Optional.of(new Verdict(HostCondition.FOREIGN, foreign.reason()));
+            case Observed.Unreachable silent -> Optional.of(new Verdict(HostCondition.UNREACHABLE, silent.reason()));
+            case Observed.Present _ ->
+                Optional.of(new Verdict(HostCondition.STOPPED)).filter(_ -> host.isStopped());
+        };
+    }
+
+    private static Optional<Verdict> engineFault(Observed engine) {
+        return engine instanceof Observed.Unreachable unreadable
+                ? Optional.of(new Verdict(HostCondition.ENGINE_UNREADABLE, unreadable.reason()))
+                : Optional.of(new Verdict(HostCondition.ENGINE_STOPPED)).filter(_ -> isNot(engine, "running"));
+    }
+
+    private static Optional<Verdict> nodeFault(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
+        Optional<Observed> observed = inputs.observed(host.as("node"));
+        Optional<Membership> own = observed.flatMap(_ -> inputs.probe(host)).flatMap(HostProbe::membership);
+        String error = own.map(membership -> membership.error().strip()).orElse("");
+        String detail = error.isEmpty() ? "" : "its engine reports: " + error;
+        if (observed.filter(entry -> isNot(entry, "joined")).isPresent()
+                || own.filter(Membership::isInactive).isPresent()) {
+            return Optional.of(new Verdict(HostCondition.LEFT, detail));
+        } else if (own.filter(Membership::isLocked).isPresent()) {
+            return Optional.of(new Verdict(HostCondition.LOCKED));
+        } else if (inputs.swarmError().isPresent()) {
+            // Without a leader, every manager reports that as an error.
+            return own.filter(membership -> membership.state().equals("error"))
+                    .map(_ -> new Verdict(HostCondition.FAILED, error));
+        }
+        return node.filter(entry -> !entry.isUp() || !error.isEmpty())
+                .map(_ -> new Verdict(HostCondition.DOWN, detail));
+    }
+
+    private static Verdict working(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
+        if (node.isEmpty()) {
+            return new Verdict(inputs.observed(host).isPresent() ? HostCondition.RUNNING : HostCondition.UNKNOWN);
+        }
+        return switch (node.get().availability()) {
+            case "drain" ->
+                inputs.state()
+                        .resource(host.as("node"))
+                        .flatMap(stored -> ManualDrain.drainedAt(stored.outputs()))
+                        .map(at -> new Verdict(HostCondition.DRAINED_MANUALLY, "it has taken no tasks since " + at))
+                        .orElse(new Verdict(HostCondition.DRAINED));
+            case "pause" -> new Verdict(HostCondition.PAUSED);
+            default -> new Verdict(HostCondition.READY);
+        };
+    }
+
+    private static boolean isNot(Observed observed, String attribute) {
+        return observed instanceof Observed.Absent
+                || (observed instanceof Observed.Present present
+                        && !Values.boolOf(present.values(), attribute).orElse(true));
+    }
+}

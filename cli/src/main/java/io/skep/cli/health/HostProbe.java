@@ -1,0 +1,85 @@
+package io.skep.cli.health;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.doctor.ContainerNetworking;
+import io.skep.provision.doctor.Finding;
+import io.skep.provision.facts.HostFacts;
+import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.legacy.LegacyStatusReader;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Membership;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a host itself reports, beyond its refresh.
+ *
+ * @param unreachable why the host does not respond, although its driver reports it as running. The generic driver
+ *     always does.
+ * @param membership its engine's own view of the swarm; empty unless it is a node whose engine runs
+ * @param networking the fault of its container networking
+ */
+public record HostProbe(
+        Address host,
+        Optional<String> unreachable,
+        Optional<Membership> membership,
+        Optional<Finding> networking,
+        List<LegacyStatus> legacy) {
+
+    static HostProbe read(State state, ReadContext context, Address host) throws InterruptedException {
+        // Querying a stopped engine would start it.
+        if (!isEngineRunning(context, host)) {
+            return new HostProbe(
+                    host, whyUnreachable(state, context, host), Optional.empty(), Optional.empty(), List.of());
+        }
+        try (var legacy = FanOut.start(() -> LegacyStatusReader.read(context, host))) {
+            Optional<Membership> membership = Optional.empty();
+            Optional<Finding> networking;
+            try {
+                networking = ContainerNetworking.check(host.label(), context.connectReadOnly(host));
+                if (state.resource(host.as("node")).isPresent()) {
+                    membership = Optional.of(Membership.of(HostEngines.reader(context, host)));
+                }
+            } catch (RemoteException e) {
+                networking = Optional.of(new Finding(
+                        false,
+                        "networking",
+                        host.label(),
+                        String.valueOf(e.getMessage()),
+                        "Check the connection to the host"));
+            }
+            return new HostProbe(host, Optional.empty(), membership, networking, legacy.get());
+        }
+    }
+
+    private static Optional<String> whyUnreachable(State state, ReadContext context, Address host)
+            throws InterruptedException {
+        Address engine = host.as("engine");
+        boolean responded =
+                state.resource(engine).isPresent() && !(context.observed(engine) instanceof Observed.Unreachable);
+        if (responded
+                || !(context.observed(host) instanceof Observed.Present present)
+                || present.isStopped()
+                || !HealthInputs.isCreated(state, host)) {
+            return Optional.empty();
+        }
+        try {
+            context.connectReadOnly(host).query(HostFacts.COMMAND);
+            return Optional.empty();
+        } catch (RemoteException | UserError e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    static boolean isEngineRunning(ReadContext context, Address host) {
+        return context.observed(host.as("engine")) instanceof Observed.Present engine
+                && Values.boolOf(engine.values(), "running").orElse(true);
+    }
+}

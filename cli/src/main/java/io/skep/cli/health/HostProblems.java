@@ -1,0 +1,106 @@
+package io.skep.cli.health;
+
+import static io.skep.cli.health.Problem.manual;
+
+import io.skep.cli.health.Problem.Subject;
+import io.skep.cli.health.Problem.SubjectKind;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.remote.Command;
+import io.skep.provision.doctor.Finding;
+import io.skep.swarm.legacy.LegacyInfo;
+import io.skep.swarm.legacy.LegacyStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the problems of single hosts, and adds the findings of {@code doctor} that say something new. */
+record HostProblems(HealthInputs inputs, Remedies remedies) {
+
+    List<Problem> find() {
+        List<Problem> problems = new ArrayList<>();
+        Map<String, HostHealth> byName = new HashMap<>();
+        for (HostHealth host : remedies.hosts()) {
+            byName.put(host.name(), host);
+            HostCondition condition = host.condition();
+            condition
+                    .severity()
+                    .ifPresent(severity -> problems.add(new Problem(
+                            severity,
+                            condition.check,
+                            host.subject(),
+                            condition.message,
+                            host.detail(),
+                            remedies.forHost(host))));
+            inputs.probe(host.address())
+                    .filter(_ -> condition != HostCondition.CHANGING)
+                    .ifPresent(probe -> {
+                        probe.networking()
+                                .ifPresent(finding -> problems.add(of(
+                                        finding,
+                                        host.subject(),
+                                        finding.fatal()
+                                                ? remedies.beforeRestart(host, finding.nextSteps())
+                                                : finding.nextSteps())));
+                        probe.legacy()
+                                .forEach(container -> legacy(host, container).ifPresent(problems::add));
+                    });
+        }
+        for (Finding finding : inputs.findings()) {
+            Optional<HostHealth> host = Optional.ofNullable(byName.get(finding.host()));
+            if (host.filter(known -> repeats(finding, known)).isEmpty()) {
+                Subject other = finding.host().isEmpty() ? Subject.SWARM : Subject.of(SubjectKind.HOST, finding.host());
+                problems.add(of(finding, host.map(HostHealth::subject).orElse(other), finding.nextSteps()));
+            }
+        }
+        return problems;
+    }
+
+    /** Returns whether the host's condition covers a finding, with steps that take the rest of the swarm into account. */
+    private boolean repeats(Finding finding, HostHealth host) {
+        return switch (finding.check()) {
+            case "reach" -> host.condition().isError() || host.condition() == HostCondition.CHANGING;
+            case "swarm" ->
+                HealthInputs.isCreated(inputs.state(), host.address().as("node"));
+            default -> false;
+        };
+    }
+
+    private static Problem of(Finding finding, Subject subject, List<NextStep> steps) {
+        return new Problem(
+                finding.fatal() ? Severity.ERROR : Severity.WARNING,
+                finding.check(),
+                subject,
+                finding.message(),
+                "",
+                steps);
+    }
+
+    private Optional<Problem> legacy(HostHealth host, LegacyStatus container) {
+        String name = container.container();
+        if (!container.running()) {
+            return Optional.of(Problem.warning(
+                    "legacy",
+                    host.subject(),
+                    "legacy swarm container " + name + " is not running",
+                    "",
+                    container.managed()
+                            ? remedies.apply()
+                            : List.of(new NextStep.RunOnHost(
+                                    host.address().label(),
+                                    Command.quoteAll(List.of("sudo", "docker", "start", name))))));
+        }
+        return container
+                .info()
+                .map(LegacyInfo::error)
+                .filter(error -> !error.isEmpty())
+                .map(error -> Problem.warning(
+                        "legacy",
+                        host.subject(),
+                        "legacy swarm manager " + name + " is not responding",
+                        error,
+                        manual("Find the cause with `docker logs " + name + "` on the host.")));
+    }
+}

@@ -1,0 +1,107 @@
+package io.skep.cli.health;
+
+import static io.skep.cli.health.Problem.manual;
+
+import io.skep.plans.failure.NextStep;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.node.model.NodeDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the next steps that depend on the whole cluster. Most commands refuse while no manager responds, so the steps
+ * that bring the swarm back then come first.
+ */
+record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
+
+    private static final List<NextStep> APPLY = List.of(NextStep.skep("apply"));
+    private static final NextStep RECOVER = NextStep.skep("swarm", "recover");
+
+    /** Returns an apply or, while that would refuse, the steps that bring the swarm back. */
+    List<NextStep> apply() {
+        return inputs.swarmError().isPresent() ? restoreSwarm() : APPLY;
+    }
+
+    List<NextStep> forHost(HostHealth host) {
+        return switch (host.condition()) {
+            case STOPPED -> start();
+            case UNREACHABLE ->
+                manual("Check that the host is on and accepts SSH connections. If its address has changed, correct it"
+                        + " in the topology and run `skep apply`.");
+            case FOREIGN -> manual("Check that the topology and the credentials are those of this cluster.");
+            case ENGINE_UNREADABLE ->
+                manual("Repair the engine or its settings on the host. `journalctl -u docker` shows its log.", apply());
+            case LOCKED -> inputs.swarmError().isEmpty() && managesAutolock(host) ? APPLY : Autolock.UNLOCK_STEPS;
+            case DOWN -> manual("Check that the host can reach the managers on port 2377/tcp.");
+            case DRAINED_MANUALLY -> List.of(NextStep.skep("activate", argument(host)));
+            default -> apply();
+        };
+    }
+
+    /** Returns the steps that restart an engine, after a warning if that locks a manager. */
+    List<NextStep> beforeRestart(HostHealth host, List<NextStep> restart) {
+        return isManager(host) && inputs.isAutolocked()
+                ? manual(
+                        "Save the key that `docker swarm unlock-key` prints, because a restart locks the manager.",
+                        restart)
+                : restart;
+    }
+
+    private List<NextStep> restoreSwarm() {
+        List<HostHealth> managers = hosts.stream().filter(this::isManager).toList();
+        List<NextStep> steps =
+                new ArrayList<>(in(managers, HostCondition.STOPPED).isEmpty() ? List.of() : start());
+        in(managers, HostCondition.ENGINE_STOPPED)
+                .forEach(host -> steps.add(new NextStep.RunOnHost(argument(host), "sudo systemctl start docker")));
+        if (!steps.isEmpty()) {
+            steps.addAll(inputs.isAutolocked() ? Autolock.UNLOCK_STEPS : List.of());
+            return steps;
+        }
+        List<NextStep> advised =
+                inputs.cluster().map(ClusterReading::outageSteps).orElse(List.of());
+        // Docker cannot force a new cluster on an autolocked manager.
+        return advised.isEmpty() || (advised.contains(RECOVER) && inputs.isAutolocked())
+                ? manual("Bring a quorum of the managers back online.")
+                : advised;
+    }
+
+    /** Starts all stopped hosts together, because a manager may need the others for a quorum. */
+    private List<NextStep> start() {
+        List<HostHealth> stopped = in(hosts, HostCondition.STOPPED);
+        Stream<String> arguments = stopped.size() > 1 && stopped.size() == hosts.size()
+                ? Stream.of("-all")
+                : stopped.stream().map(this::argument);
+        return stopped.isEmpty()
+                ? List.of()
+                : List.of(new NextStep.RunSkep(
+                        Stream.concat(Stream.of("start"), arguments).toList()));
+    }
+
+    /** Returns how a command names a host: by its label, unless another host answers to that too. */
+    private String argument(HostHealth host) {
+        String label = host.address().label();
+        return hosts.stream()
+                        .anyMatch(other -> !other.address().equals(host.address())
+                                && (other.name().equals(label)
+                                        || other.address().label().equals(label)))
+                ? host.address().toString()
+                : label;
+    }
+
+    private boolean isManager(HostHealth host) {
+        return inputs.storedOutput(host.address().as("node"), "role").equals(Optional.of(NodeDocument.MANAGER));
+    }
+
+    private boolean managesAutolock(HostHealth host) {
+        return inputs.state()
+                .resource(host.address().as("node"))
+                .filter(node -> NodeDocument.mayBeLocked(node.spec()))
+                .isPresent();
+    }
+
+    private static List<HostHealth> in(List<HostHealth> hosts, HostCondition condition) {
+        return hosts.stream().filter(host -> host.condition() == condition).toList();
+    }
+}

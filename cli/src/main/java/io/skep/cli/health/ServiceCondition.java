@@ -1,0 +1,81 @@
+package io.skep.cli.health;
+
+import io.skep.plans.failure.NextStep;
+import io.skep.swarm.status.ServiceStatus;
+import io.skep.swarm.status.TaskFailures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The one thing to say about a service. */
+public enum ServiceCondition {
+    UPDATE_PAUSED("update paused", "has a paused update"),
+    DOWN("down", "is down"),
+    FAILING("failing", "keeps failing"),
+    RECENTLY_FAILED("failing", "had a task fail recently"),
+    PENDING("pending", "has a task that cannot start"),
+    ROLLING_BACK("rolling back", "is rolling back"),
+    DEGRADED("degraded", "is degraded"),
+    INCOMPLETE("incomplete", "is incomplete"),
+    UPDATING("updating", ""),
+    NO_TASKS("no tasks", ""),
+    COMPLETE("complete", ""),
+    HEALTHY("healthy", "");
+
+    private final String label;
+    private final String predicate;
+
+    ServiceCondition(String label, String predicate) {
+        this.label = label;
+        this.predicate = predicate;
+    }
+
+    public static ServiceCondition of(ServiceStatus service) {
+        boolean job = service.mode().endsWith("job");
+        if (service.updateState().endsWith("paused")) {
+            return UPDATE_PAUSED;
+        } else if (!job && service.running() == 0 && service.desired() > 0) {
+            return DOWN;
+        } else if (service.failures().count() > 0) {
+            return service.failures().count() > 1 ? FAILING : RECENTLY_FAILED;
+        } else if (!service.startError().isEmpty()) {
+            return PENDING;
+        } else if (service.updateState().equals("updating")) {
+            return UPDATING;
+        } else if (service.updateState().equals("rollback_started")) {
+            return ROLLING_BACK;
+        } else if (!service.hasAllTasks()) {
+            return job ? INCOMPLETE : DEGRADED;
+        }
+        return service.desired() == 0 ? NO_TASKS : job ? COMPLETE : HEALTHY;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public boolean isProblem() {
+        return !predicate.isEmpty();
+    }
+
+    static Optional<Problem> problemOf(ServiceStatus service) {
+        ServiceCondition condition = of(service);
+        TaskFailures failures = service.failures();
+        List<NextStep> steps = new ArrayList<>(List.of(NextStep.skep("ps", service.name(), "-all")));
+        String detail = service.running() + "/" + service.desired() + " tasks";
+        if (!service.startError().isEmpty() && !service.startError().equals(failures.lastError())) {
+            detail += ", " + service.startError();
+        }
+        if (failures.count() > 0) {
+            detail += ", " + failures.count() + " failed (" + failures.lastError() + ")";
+            steps.add(NextStep.skep("logs", service.name(), "-tail=50"));
+        }
+        return Optional.of(Problem.warning(
+                        "service",
+                        Problem.Subject.of(Problem.SubjectKind.SERVICE, service.name()),
+                        "Service " + service.name() + " " + condition.predicate,
+                        detail,
+                        steps))
+                .filter(_ -> condition.isProblem());
+    }
+}

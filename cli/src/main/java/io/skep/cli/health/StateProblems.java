@@ -1,0 +1,118 @@
+package io.skep.cli.health;
+
+import static io.skep.cli.health.Problem.manual;
+
+import io.skep.cli.health.Problem.Subject;
+import io.skep.plans.expiry.Expiry;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.manager.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the problems of the state, its lock and its resources. */
+record StateProblems(HealthInputs inputs, Remedies remedies) {
+
+    List<Problem> find(List<DriftedResource> drift) {
+        List<Problem> problems = new ArrayList<>();
+        inputs.state()
+                .resource(Expiry.ADDRESS)
+                .flatMap(Expiry::of)
+                .filter(expiry -> expiry.hasPassed(inputs.now()))
+                .ifPresent(_ -> problems.add(Problem.warning(
+                        "expiry",
+                        Subject.TOPOLOGY,
+                        "The topology has expired, so `skep destroy -expired` destroys it",
+                        "",
+                        manual("To keep it, raise expires_after.", remedies.apply()))));
+        inputs.operation().flatMap(this::abandoned).ifPresent(problems::add);
+        if (inputs.isChanging()) {
+            return problems;
+        }
+        inputs.state().resources().keySet().stream()
+                .filter(inputs::isPending)
+                .forEach(address -> problems.add(Problem.error(
+                        "apply", Subject.of(address), address + " has an unfinished change", "", remedies.apply())));
+        Set<Address> broken = remedies.hosts().stream()
+                .filter(host -> host.condition().isError())
+                .map(HostHealth::address)
+                .collect(Collectors.toSet());
+        drift.stream()
+                .filter(resource -> resource.host().filter(broken::contains).isEmpty())
+                .forEach(resource -> problems.add(drifted(resource)));
+        boolean explained = !broken.isEmpty() || inputs.swarmError().isPresent();
+        inputs.state().resources().keySet().stream()
+                .filter(address -> !broken.contains(address))
+                .forEach(address -> unknown(address, explained).ifPresent(problems::add));
+        return problems;
+    }
+
+    private Optional<Problem> abandoned(RunningOperation operation) {
+        String detail = "it was started by " + operation.who();
+        return switch (operation.health()) {
+            case AT_WORK -> Optional.empty();
+            case SILENT ->
+                Optional.of(Problem.warning(
+                        "lock",
+                        Subject.TOPOLOGY,
+                        "The " + operation.name() + " that holds the lock sends no heartbeat",
+                        detail,
+                        manual(
+                                "Make sure that it has ended.",
+                                List.of(NextStep.skep("force-unlock", operation.lockId())))));
+            case DEAD ->
+                Optional.of(Problem.warning(
+                                "lock",
+                                Subject.TOPOLOGY,
+                                "The last " + operation.name() + " was killed",
+                                detail,
+                                remedies.apply()))
+                        .filter(_ -> operation.changing());
+        };
+    }
+
+    private Problem drifted(DriftedResource resource) {
+        Address address = resource.address();
+        return Problem.warning(
+                "drift",
+                Subject.of(address),
+                address + (resource.gone() ? " no longer exists" : " was changed outside of skep"),
+                String.join(", ", resource.attributes()),
+                address.equals(Cluster.ADDRESS) && resource.gone()
+                        ? manual(
+                                "If you have a backup, restore it with `skep swarm restore` first, because apply"
+                                        + " initializes an empty swarm.",
+                                remedies.apply())
+                        : remedies.apply());
+    }
+
+    /** Reports a resource that another party has replaced, or one that could not be read for no known reason. */
+    private Optional<Problem> unknown(Address address, boolean explained) {
+        return inputs.cluster().flatMap(cluster -> switch (cluster.observed(address)) {
+            case Observed.Foreign foreign ->
+                Optional.of(Problem.warning(
+                        "drift",
+                        Subject.of(address),
+                        address + " is not the object that skep created",
+                        foreign.reason(),
+                        foreign.nextSteps().isEmpty()
+                                ? manual("Resolve the conflict.", remedies.apply())
+                                : foreign.nextSteps()));
+            case Observed.Unreachable unreadable
+            when !explained ->
+                Optional.of(Problem.warning(
+                        "drift",
+                        Subject.of(address),
+                        address + " could not be checked for drift",
+                        unreadable.reason(),
+                        unreadable.nextSteps().isEmpty()
+                                ? manual("Fix the cause, and check again.")
+                                : unreadable.nextSteps()));
+            default -> Optional.empty();
+        });
+    }
+}

@@ -1,0 +1,119 @@
+package io.skep.cli.health;
+
+import static io.skep.cli.health.Problem.manual;
+
+import io.skep.cli.health.Problem.Subject;
+import io.skep.cli.health.Problem.SubjectKind;
+import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.status.NodeStatus;
+import io.skep.swarm.status.SubnetUsage;
+import io.skep.swarm.status.SwarmStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the problems of the swarm as a whole, and of what its managers report. */
+record SwarmProblems(HealthInputs inputs, Remedies remedies) {
+
+    private static final int SUBNET_WARNING_PERCENT = 75;
+
+    List<Problem> find(List<NodeStatus> unmanagedNodes) {
+        List<Problem> problems = new ArrayList<>();
+        inputs.swarmError()
+                .ifPresent(error -> problems.add(
+                        Problem.error("swarm", Subject.SWARM, "The swarm does not respond", error, remedies.apply())));
+        inputs.currentSwarm().ifPresent(swarm -> {
+            quorum(swarm).ifPresent(problems::add);
+            // A joining node reaches the managers before its ID reaches the journal.
+            if (!inputs.isChanging()) {
+                unmanagedNodes.forEach(node -> problems.add(unmanaged(node)));
+            }
+            problems.addAll(sharedHostnames(swarm));
+            Set<String> changing = servicesBeingChanged();
+            swarm.services().stream()
+                    .filter(service -> !changing.contains(service.name()))
+                    .forEach(service -> ServiceCondition.problemOf(service).ifPresent(problems::add));
+            swarm.subnets().stream()
+                    .filter(SwarmProblems::isNearlyFull)
+                    .forEach(subnet -> problems.add(nearlyFull(subnet)));
+        });
+        return problems;
+    }
+
+    private static boolean isNearlyFull(SubnetUsage subnet) {
+        return subnet.percentUsed() >= SUBNET_WARNING_PERCENT;
+    }
+
+    private Optional<Problem> quorum(SwarmStatus swarm) {
+        if (swarm.quorumMargin() > 0) {
+            return Optional.empty();
+        }
+        boolean lost = swarm.quorumMargin() < 0;
+        return Optional.of(new Problem(
+                lost ? Severity.ERROR : Severity.WARNING,
+                "quorum",
+                Subject.SWARM,
+                lost ? "The swarm has lost quorum" : "The swarm will lose quorum if one reachable manager fails",
+                swarm.reachableManagerCount() + " of " + swarm.managerCount() + " reachable",
+                swarm.reachableManagerCount() == swarm.managerCount()
+                        ? manual("To tolerate a failure, give three hosts the role \"manager\" in the topology.")
+                        : manual("Bring the unreachable managers back.")));
+    }
+
+    private static Problem unmanaged(NodeStatus node) {
+        return new Problem(
+                node.manager() && !node.isUp() ? Severity.ERROR : Severity.WARNING,
+                "node",
+                new Subject(SubjectKind.NODE, node.hostname(), node.id()),
+                "Node " + node.hostname() + " (" + node.id() + ", " + node.state()
+                        + ") is in the swarm but is not managed by skep",
+                "",
+                manual(
+                        node.isUp()
+                                ? "To manage it, add its host to the topology and import it."
+                                : "Bring it back or, if it is lost for good, run `"
+                                        + (node.manager() ? "docker node demote " + node.id() + " && " : "")
+                                        + "docker node rm " + node.id() + "` on a manager."));
+    }
+
+    private static List<Problem> sharedHostnames(SwarmStatus swarm) {
+        Map<String, List<String>> names = swarm.nodes().stream()
+                .filter(node -> node.host().isPresent())
+                .collect(Collectors.groupingBy(
+                        NodeStatus::hostname, TreeMap::new, Collectors.mapping(NodeStatus::name, Collectors.toList())));
+        return names.entrySet().stream()
+                .filter(group -> group.getValue().size() > 1)
+                .map(group -> Problem.warning(
+                        "hostname",
+                        Subject.SWARM,
+                        String.join(", ", group.getValue()) + " share the hostname " + group.getKey(),
+                        "Docker's output and node.hostname constraints cannot distinguish them",
+                        manual("Give each a unique name with `hostnamectl set-hostname`, then restart its engine.")))
+                .toList();
+    }
+
+    /** Returns the names of the services that a running operation has yet to finish. */
+    private Set<String> servicesBeingChanged() {
+        return inputs.state().resources().values().stream()
+                .filter(stored -> inputs.isChanging()
+                        && stored.isPending()
+                        && stored.address().kind().equals("service"))
+                .map(stored -> ObjectNames.dockerName(stored.address()))
+                .collect(Collectors.toSet());
+    }
+
+    private Problem nearlyFull(SubnetUsage subnet) {
+        return Problem.warning(
+                "subnet",
+                Subject.of(SubjectKind.NETWORK, subnet.network()),
+                "Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + subnet.percentUsed()
+                        + "% full",
+                "",
+                manual("Give the network a larger subnet in the topology.", remedies.apply()));
+    }
+}

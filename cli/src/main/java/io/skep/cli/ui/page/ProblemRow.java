@@ -1,0 +1,104 @@
+package io.skep.cli.ui.page;
+
+import io.skep.cli.health.Problem;
+import io.skep.cli.terminal.NextStepFormat;
+import io.skep.cli.ui.watch.FleetReadings;
+import io.skep.cli.ui.watch.StateReading;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Severity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A problem, once for all the hosts that have it.
+ *
+ * @param view the view of the page that has the details; empty if none has
+ * @param subjects the IDs of the hosts, or the name of the service or other subject
+ */
+record ProblemRow(
+        Tone tone, String check, String title, String detail, List<StepRow> steps, String view, List<String> subjects) {
+
+    private static final int MAX_NAMES = 3;
+
+    /** A next step: an instruction, a command, or a command with the host to run it on. */
+    record StepRow(String text, String command) {
+        static StepRow of(NextStep step, String invocation) {
+            return switch (step) {
+                case NextStep.RunSkep _ -> new StepRow("", NextStepFormat.line(step, invocation));
+                case NextStep.RunOnHost(String host, String command) -> new StepRow("On " + host + ":", command);
+                case NextStep.Manual(String instruction) -> new StepRow(instruction, "");
+            };
+        }
+    }
+
+    /** Returns the problems of the cluster and of the page's own reads, errors first. */
+    static List<ProblemRow> list(FleetReadings readings, List<Problem> found, String invocation) {
+        List<Problem> problems = new ArrayList<>(found);
+        readings.state()
+                .error()
+                .ifPresent(error ->
+                        problems.addFirst(ofRead(Severity.ERROR, "The state cannot be read", error, "state", "list")));
+        readings.hosts()
+                .error()
+                .ifPresent(error ->
+                        problems.add(ofRead(Severity.WARNING, "The hosts cannot be refreshed", error, "status")));
+        readings.doctor()
+                .error()
+                .ifPresent(
+                        error -> problems.add(ofRead(Severity.WARNING, "Doctor's checks cannot run", error, "doctor")));
+        readings.state()
+                .value()
+                .flatMap(StateReading::topologyError)
+                .ifPresent(error -> problems.add(ofRead(
+                        Severity.WARNING,
+                        "The topology has an error, so the page uses the last valid version and cannot redact newer secrets",
+                        error,
+                        "validate")));
+        return problems.stream()
+                .collect(Collectors.groupingBy(
+                        problem -> problem.host().isEmpty()
+                                ? List.of(problem)
+                                : List.of(problem.severity(), problem.message()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .map(group -> of(group, invocation))
+                .toList();
+    }
+
+    private static Problem ofRead(Severity severity, String message, String error, String... command) {
+        return new Problem(severity, "page", Problem.Subject.TOPOLOGY, message, error, List.of(NextStep.skep(command)));
+    }
+
+    private static ProblemRow of(List<Problem> group, String invocation) {
+        Problem first = group.getFirst();
+        String hosts = group.stream().limit(MAX_NAMES).map(Problem::host).collect(Collectors.joining(", "))
+                + (group.size() > MAX_NAMES ? " and " + (group.size() - MAX_NAMES) + " more" : "");
+        return new ProblemRow(
+                Tone.of(first.severity()),
+                first.check(),
+                first.host().isEmpty() ? first.message().replaceFirst("^the ", "The ") : hosts + ": " + first.message(),
+                first.detail(),
+                group.stream()
+                        .flatMap(problem -> problem.nextSteps().stream())
+                        .distinct()
+                        .map(step -> StepRow.of(step, invocation))
+                        .toList(),
+                view(first),
+                group.stream().map(problem -> problem.subject().id()).toList());
+    }
+
+    private static String view(Problem problem) {
+        return switch (problem.subject().kind()) {
+            case HOST, NODE, SWARM -> "hosts";
+            case SERVICE -> "services";
+            case NETWORK -> "networks";
+            case CERTIFICATE -> "certificates";
+            case RESOURCE -> problem.check().equals("drift") ? "drift" : "";
+            case TOPOLOGY -> "";
+        };
+    }
+}

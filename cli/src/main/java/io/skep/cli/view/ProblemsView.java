@@ -1,0 +1,95 @@
+package io.skep.cli.view;
+
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.Problem;
+import io.skep.cli.health.RunningOperation;
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.terminal.NextStepFormat;
+import io.skep.plans.failure.NextStep;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Renders the problems for {@code status} and {@code doctor}, as text and as JSON.
+ *
+ * @param operation the operation that another process is running
+ * @param invocation how a command for this topology starts
+ */
+public record ProblemsView(List<Problem> problems, Optional<RunningOperation> operation, String invocation) {
+
+    public static ProblemsView of(ClusterHealth health, String invocation) {
+        return new ProblemsView(health.problems(), health.operation(), invocation);
+    }
+
+    /** Returns the running operation and each problem with its next steps, or else {@code ifNone}. */
+    String text(String ifNone) {
+        List<String> paragraphs = new ArrayList<>();
+        operation.ifPresent(running -> paragraphs.add("Running now: " + running.name() + ", by " + running.who()
+                + ", since " + running.since().truncatedTo(ChronoUnit.SECONDS) + "."
+                + (running.changing() ? " Drift is not checked until it ends." : "")));
+        List<NextStep> previous = List.of();
+        for (HostMessages.HostGroup<Problem> group :
+                HostMessages.forProblems(problems).group(problems, Problem::sentence)) {
+            Problem problem = group.first();
+            String steps = problem.nextSteps().size() > 1 && problem.nextSteps().equals(previous)
+                    ? "Next steps: as above."
+                    : NextStepFormat.block(problem.nextSteps(), invocation);
+            paragraphs.add((problem.isError() ? "Error: " : "Warning: ") + problem.sentence()
+                    + group.otherHostsAfter("\n  ") + "\n" + steps.indent(2).stripTrailing());
+            previous = problem.nextSteps();
+        }
+        if (problems.isEmpty() && operation.filter(RunningOperation::changing).isEmpty()) {
+            paragraphs.add(ifNone);
+        }
+        return String.join("\n\n", paragraphs);
+    }
+
+    /** Returns one line for each problem, with its remedy. */
+    List<String> lines() {
+        return problems.stream()
+                .map(problem -> problem.sentence() + " " + remedy(problem) + ".")
+                .toList();
+    }
+
+    /** Adds the keys {@code operation} and {@code findings}. */
+    JsonWriter.Fields addTo(JsonWriter.Fields document) {
+        return document.with(
+                        "operation",
+                        operation
+                                .map(running -> JsonWriter.object()
+                                        .with("name", running.name())
+                                        .with("who", running.who())
+                                        .with("since", running.since().toString()))
+                                .orElse(null))
+                .with("findings", problems.stream().map(ProblemsView::json).toList());
+    }
+
+    private static JsonWriter.Fields json(Problem problem) {
+        return JsonWriter.object()
+                .with("severity", problem.isError() ? "error" : "warning")
+                .with("check", problem.check())
+                .with("host", problem.host())
+                .with("what", problem.description())
+                .with("remedy", remedy(problem))
+                .with(
+                        "subject",
+                        JsonWriter.object()
+                                .with("kind", problem.subject().kind().name().toLowerCase(Locale.ROOT))
+                                .with("name", problem.subject().name()))
+                .with("next_steps", NextStepFormat.json(problem.nextSteps()));
+    }
+
+    /** Returns the next steps as prose, without a final period. */
+    private static String remedy(Problem problem) {
+        return problem.nextSteps().stream()
+                .map(step -> (step instanceof NextStep.RunSkep
+                                ? "Run `" + NextStepFormat.line(step, "skep") + "`"
+                                : NextStepFormat.line(step, "skep"))
+                        .replaceFirst("\\.$", ""))
+                .collect(Collectors.joining(". "));
+    }
+}
