@@ -31,6 +31,7 @@ import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
+import io.skep.swarm.manager.NodeIdentity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ public record Components(
         List<ResourceType> types = new ArrayList<>();
         types.add(new ExpiryType());
         types.add(new HookType());
-        types.add(new HostType());
+        types.add(new HostType(NodeIdentity::isStoredNode));
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
         List<BlockType> blocks = new ArrayList<>();

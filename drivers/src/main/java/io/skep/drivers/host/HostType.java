@@ -13,6 +13,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PartialListException;
+import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
@@ -59,6 +60,18 @@ public final class HostType implements ResourceType {
      * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
      */
     private static final String RESTARTED_BY = "restarted_by";
+
+    private final ChangedAddress changedAddress;
+
+    /** Creates a type that replaces a host whenever its address changes. */
+    public HostType() {
+        this((_, _, _) -> false);
+    }
+
+    /** Creates a type that keeps a host whose machine it recognizes at a new address. */
+    public HostType(MachineIdentity identity) {
+        this.changedAddress = new ChangedAddress(identity);
+    }
 
     /**
      * Returns the resource that a {@code host} block declares. The block must contain a labeled {@code driver} block
@@ -166,7 +179,12 @@ public final class HostType implements ResourceType {
                         : new Observed.Absent();
             }
             return host.isPresent()
-                    ? observePresent(site, spec, host.get(), target.stored().isPresent(), target)
+                    ? changedAddress.follow(
+                            context,
+                            target,
+                            tag,
+                            observePresent(
+                                    site, spec, host.get(), target.stored().isPresent(), target))
                     : new Observed.Absent(driver.remains(site, tag).orElse(""));
         } catch (ForeignHost e) {
             return toObserved(e);
@@ -175,6 +193,16 @@ public final class HostType implements ResourceType {
         } catch (RemoteException e) {
             return unreachable(spec, e);
         }
+    }
+
+    @Override
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) {
+        return new PinnedSpec(Entries.NONE, ChangedAddress.warnings(desired.address(), observed));
+    }
+
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return ChangedAddress.revise(differences, observed);
     }
 
     /** Returns the first host of the topology that the endpoint uses as a jump host but that does not exist, if any. */
@@ -195,7 +223,7 @@ public final class HostType implements ResourceType {
             Site site = Site.of(context, HostSpec.settingsForRefresh(target));
             return Optional.of(Drivers.named(spec.driver())
                     .adopt(site, tag, id)
-                    .map(host -> observePresent(site, spec, host, true, target))
+                    .<Observed>map(host -> observePresent(site, spec, host, true, target))
                     .orElseGet(Observed.Absent::new));
         } catch (ForeignHost e) {
             return Optional.of(toObserved(e));
@@ -236,7 +264,7 @@ public final class HostType implements ResourceType {
      * Builds the observed state of an existing host. A host that is not in the state is reported as not ready, so that
      * the create step runs again and adds it.
      */
-    private static Observed observePresent(
+    private static Observed.Present observePresent(
             Site site, HostSpec spec, Found host, boolean inState, RefreshTarget target) {
         Entries storedOutputs = target.outputs();
         HostSpec observed =

@@ -93,4 +93,14 @@ public interface ReadContext {
      * shared.
      */
     ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException;
+
+    /**
+     * Returns a read-only connection to a host at another endpoint than its current one.
+     *
+     * @param outputs the outputs that the host would have there
+     */
+    default ReadOnlyConnection connectReadOnly(Address host, Entries outputs)
+            throws RemoteException, InterruptedException {
+        throw new RemoteException(host.label() + " can be reached at another endpoint only during a refresh", false);
+    }
 }

@@ -11,6 +11,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
@@ -55,7 +56,8 @@ public record InitSwarm(
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
             throw new RemoteException(Autolock.lockedMessage(host), false).advising(Autolock.UNLOCK_STEPS);
         } else if (!before.isManager() && !before.state().equals(Membership.PENDING)) {
-            throw alreadyInSwarmError("is already in a swarm (" + before.state() + ") " + before.error());
+            throw alreadyInSwarmError(
+                    context, before, "is already in a swarm (" + before.state() + ") " + before.error());
         }
         Membership membership = context.poll(
                 LEADER_TIMEOUT,
@@ -67,15 +69,14 @@ public record InitSwarm(
         Optional<String> foreignReason =
                 OwnerLabels.unmanagedReason(membership.cluster().path("Spec").path("Labels"), context.ownership());
         if (foreignReason.isPresent()) {
-            throw alreadyInSwarmError("is already in a swarm, and " + foreignReason.get());
+            throw alreadyInSwarmError(context, membership, "is already in a swarm, and " + foreignReason.get());
         }
         return Cluster.outputs(membership, host);
     }
 
-    private RemoteException alreadyInSwarmError(String reason) {
+    private RemoteException alreadyInSwarmError(ApplyContext context, Membership membership, String reason)
+            throws RemoteException, InterruptedException {
         return new RemoteException(
-                host.label() + " " + reason.strip()
-                        + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
-                false);
+                host.label() + " " + reason.strip() + ". " + ForeignSwarm.advice(context, host, membership), false);
     }
 }

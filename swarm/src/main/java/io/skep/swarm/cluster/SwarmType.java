@@ -172,8 +172,11 @@ public final class SwarmType implements ResourceType {
         }
         Entries outputs = OwnerLabels.keepImportedFlag(target.outputs(), Cluster.outputs(membership, host));
         Optional<String> firstManagerHost = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
+        Entries values = SwarmDocument.observedValues(cluster, target);
+        boolean aloneElsewhere = membership.isOnlyManager()
+                && !firstManagerHost.orElse(host.toString()).equals(host.toString());
         return new Observed.Present(
-                SwarmDocument.observedValues(cluster, target),
+                aloneElsewhere ? values.with(Cluster.ONLY_MANAGER, Values.text(host.toString())) : values,
                 firstManagerHost.isPresent()
                         ? outputs.with(Cluster.FIRST_MANAGER, target.outputs().get(Cluster.FIRST_MANAGER))
                         : outputs);

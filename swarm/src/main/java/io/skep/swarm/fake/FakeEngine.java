@@ -6,6 +6,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
+import io.skep.swarm.manager.NodeIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -187,6 +188,9 @@ public final class FakeEngine implements Connection {
      */
     public Optional<CommandResult> answer(Command command) {
         String line = command.line();
+        if (command.equals(NodeIdentity.READ_CERTIFICATE)) {
+            return Optional.of(new CommandResult(0, FakeNodeCertificate.of(member()), ""));
+        }
         if (line.startsWith("timeout 3 nsenter --net=/proc/")) {
             return Optional.of(new CommandResult(0, DNS_RESPONSE_HEADER, ""));
         }
@@ -273,8 +277,8 @@ public final class FakeEngine implements Connection {
         }
         commands.add(command.line());
         Optional.ofNullable(sideEffects.remove(command.line())).ifPresent(Runnable::run);
-        return isNatCommand(command.line())
-                ? member().runIptables(command.line())
+        return isNatCommand(command.line()) || command.equals(NodeIdentity.READ_CERTIFICATE)
+                ? answer(command).orElseThrow()
                 : answers.getOrDefault(command.line(), new CommandResult(1, "", ""));
     }
 

@@ -25,6 +25,9 @@ public final class Cluster {
     public static final String CA_DIGEST = "ca_digest";
     public static final String FIRST_MANAGER = "manager";
 
+    /** The observed value that names the host of the only manager, if the swarm was initialized on another host. */
+    public static final String ONLY_MANAGER = "only_manager";
+
     private Cluster() {}
 
     /** Returns the swarm's ID from the state. */
@@ -41,6 +44,13 @@ public final class Cluster {
     public static Optional<Address> initializedOn(PlanContext context) {
         return context.observed(ADDRESS) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Values.textOf(outputs, FIRST_MANAGER).map(Address::parse)
+                : Optional.empty();
+    }
+
+    /** Returns the host of the observed swarm's only manager, or the one on which it was initialized if it has several. */
+    public static Optional<Address> principalManager(PlanContext context) {
+        return context.observed(ADDRESS) instanceof Observed.Present(Entries values, Entries _)
+                ? Values.textOf(values, ONLY_MANAGER).map(Address::parse).or(() -> initializedOn(context))
                 : Optional.empty();
     }
 

@@ -5,11 +5,15 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
+import java.time.Duration;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds the request that forces a new cluster from the Raft data of one surviving manager, like {@code docker swarm
+ * Forces a new cluster from the Raft data of one surviving manager, like {@code docker swarm
  * init --force-new-cluster}.
  */
 public final class ForcedCluster {
@@ -31,6 +35,41 @@ public final class ForcedCluster {
         document.put("ForceNewCluster", true);
         document.set("Spec", EngineJson.object());
         return document;
+    }
+
+    /**
+     * Makes a working only manager advertise the address that its spec resolves to, if it has lost the one that it
+     * advertises. The engine accepts a new address only together with a new cluster.
+     */
+    public static void readvertise(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
+            throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, host);
+        Membership before = Membership.of(engine);
+        if (!before.isOnlyManager() || !MovedAddress.hasLostAddress(context, host, before, context.resolve(nodeSpec))) {
+            return;
+        }
+        if (Autolock.isEnabled(before)) {
+            throw new RemoteException(
+                    host.label() + " still advertises " + before.address()
+                            + ", and an autolocked manager would lose its swarm if"
+                            + " that address were changed (moby/moby#36852). Set autolock = false, run `skep apply -target="
+                            + Cluster.ADDRESS
+                            + "` and then `skep apply`, and turn autolock on again",
+                    false);
+        }
+        engine.post(ApiPath.to("/swarm/init"), initRequest(context, host, spec, nodeSpec));
+        awaitLeader(context, host);
+    }
+
+    /** Waits until the host is a manager that has a leader, and returns its membership. */
+    public static Membership awaitLeader(ApplyContext context, Address host)
+            throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, host);
+        return context.poll(
+                Duration.ofMinutes(3),
+                host.label() + ": the swarm still has no leader",
+                () -> Optional.of(Membership.of(engine))
+                        .filter(current -> current.isManager() && !current.isLeaderless()));
     }
 
     /** Returns the part of the swarm's stored spec that the request needs. */

@@ -107,6 +107,11 @@ public record Membership(
         return isManager && clusterId.isEmpty();
     }
 
+    /** Returns whether the engine is a manager that has a leader and knows of no other manager. */
+    public boolean isOnlyManager() {
+        return isManager && !isLeaderless() && managers.size() <= 1;
+    }
+
     public boolean isActive() {
         return state.equals(ACTIVE);
     }

@@ -24,9 +24,8 @@ public final class MovedAddress {
     public static boolean hasMoved(ReadContext context, Address host, Membership membership, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         String advertised = membership.address();
-        // The only manager keeps working with its old address, and it could not leave and rejoin anyway.
-        boolean soleManager = membership.isManager() && membership.managers().size() <= 1;
-        if (!membership.isActive() || advertised.isEmpty() || soleManager) {
+        // The only manager cannot leave and rejoin. It gets its new address in place.
+        if (membership.isInactive() || advertised.isEmpty() || membership.isOnlyManager()) {
             return false;
         }
         Optional<String> configured = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
@@ -45,5 +44,22 @@ public final class MovedAddress {
                         ? !current.resolve(NodeAddresses.ADVERTISE, configured.get())
                                 .equals(advertised)
                         : !current.contains(advertised));
+    }
+
+    /**
+     * Returns whether a member advertises an address that its host no longer has, and that its spec does not ask for.
+     *
+     * @param nodeSpec the desired spec, whose {@code advertise_addr} may be a public address that is not on the host
+     */
+    public static boolean hasLostAddress(ReadContext context, Address host, Membership membership, Entries nodeSpec)
+            throws RemoteException, InterruptedException {
+        String advertised = membership.address();
+        Optional<String> expected = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE)
+                .or(() -> AdvertiseAddress.defaultAddress(context, host));
+        if (advertised.isEmpty() || expected.equals(Optional.of(advertised))) {
+            return false;
+        }
+        HostAddresses current = HostAddresses.read(context, host);
+        return !current.addresses().isEmpty() && !current.contains(advertised);
     }
 }

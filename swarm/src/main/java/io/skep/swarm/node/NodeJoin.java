@@ -20,7 +20,6 @@ import io.skep.swarm.node.membership.RenewAddresses;
 import io.skep.swarm.node.membership.RotateJoinTokens;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.model.EngineOutage;
-import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,6 +50,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         if (!wasJoinedAsManager() && context.isPending(address)) {
             steps.add(new RemoveBrokenJoin(address));
         }
+        steps.addAll(OnlyManagerAddress.stepsBeforeJoin(address, context));
         steps.addAll(wasJoinedAsManager() ? joinAndDemoteSteps() : joinSteps());
         if (needsUpgradeCheck()) {
             steps.add(NodeUpdate.upgradeCheck(address, context));
@@ -119,30 +119,24 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /**
      * Returns the step that fixes a manager's stale advertised address, if this node joins first. The manager must be
-     * demoted and promoted again, and this node acts as the manager in the meantime. Only a manager that was restored
-     * alone from a backup has a stale address.
+     * demoted and promoted again, and this node acts as the manager in the meantime. Only a manager that was alone when it moved or was restored has a stale address.
      */
     private List<Step> stepsAfterFirstJoin() {
         // An interrupted run may have left the address renewal unfinished, so repeat it. It does nothing if no address
         // is stale.
         boolean interrupted = context.isPending(address) && context.observed(address) instanceof Observed.Present;
-        return interrupted || (hasStaleManagerAddress() && firstToJoin().equals(Optional.of(address)))
+        return interrupted
+                        || (OnlyManagerAddress.staleManager(context).isPresent()
+                                && firstToJoin().equals(Optional.of(address)))
                 ? List.of(new RenewAddresses(address))
                 : List.of();
-    }
-
-    private boolean hasStaleManagerAddress() {
-        return Cluster.initializedOn(context)
-                .map(host -> context.observed(host.as("node")))
-                .filter(observed -> observed instanceof Observed.Present(Entries values, var _)
-                        && Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent())
-                .isPresent();
     }
 
     /** Returns the first node that the plan joins. Managers join before workers. */
     private Optional<Address> firstToJoin() {
         return context.desiredAddresses("node").stream()
-                .filter(node -> context.change(node) instanceof Change.Create)
+                .filter(node ->
+                        context.change(node) instanceof Change.Create || context.change(node) instanceof Change.Replace)
                 .min(Comparator.comparing((Address node) ->
                                 context.spec(node).filter(NodeType::isManager).isEmpty())
                         .thenComparing(Comparator.naturalOrder()));

@@ -10,6 +10,9 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ForeignSwarm;
+import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
@@ -61,7 +64,13 @@ final class NodeRefresher {
                     yield new Observed.Unreachable(ErrorText.of(e));
                 }
             }
-            case Managers.SearchResult.NoSwarm() -> observeWithoutSwarm(context, node, localView, storedId);
+            case Managers.SearchResult.NoSwarm() -> {
+                try {
+                    yield observeWithoutSwarm(context, node, localView, storedId);
+                } catch (RemoteException e) {
+                    yield new Observed.Unreachable(ErrorText.of(e));
+                }
+            }
             case Managers.SearchResult.Unavailable unavailable ->
                 storedId.isEmpty() && localView instanceof LocalView.NoEngine
                         ? new Observed.Absent()
@@ -80,6 +89,9 @@ final class NodeRefresher {
         if (entry.isEmpty()) {
             return observeRemoved(target, id, localView);
         }
+        if (isRestoredElsewhere(context, target.address(), id, localView)) {
+            return new Observed.Absent();
+        }
         // The managers may still list it as ready for a few seconds after its engine restarted.
         boolean locked = localView instanceof LocalView.Reported(Membership membership) && membership.isLocked();
         // If autolock was disabled while the node was down, the swarm no longer has a key for it.
@@ -93,10 +105,14 @@ final class NodeRefresher {
                     + " and run `skep apply` to unlock it");
         }
         boolean joined =
-                locked ? unlockable : isSameNode(localView, id, entry.get()) && !hasMoved(context, target, localView);
+                (locked ? unlockable : isSameNode(localView, id, entry.get())) && !hasMoved(context, target, localView);
+        Entries values = withStaleAddress(
+                NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView);
+        if (joined && localView instanceof LocalView.Reported(Membership membership) && membership.isOnlyManager()) {
+            values = OnlyManagerAddress.observe(context, target, manager.engine(), membership, values);
+        }
         return new Observed.Present(
-                withStaleAddress(
-                        NodeDocument.observedValues(entry.get(), joined, locked, target), entry.get(), localView),
+                values,
                 ManualDrain.carryOver(
                         target.outputs(),
                         entry.get(),
@@ -108,16 +124,36 @@ final class NodeRefresher {
      * that node, it must leave before it can join again.
      */
     private static Observed observeRemoved(RefreshTarget target, String id, LocalView localView) {
-        boolean stillMember = localView instanceof LocalView.Reported(Membership membership)
-                && membership.nodeId().equals(id);
-        if (!stillMember) {
-            return new Observed.Absent();
-        }
+        return localView instanceof LocalView.Reported(Membership membership)
+                        && membership.nodeId().equals(id)
+                ? observeFormerMember(target, membership)
+                : new Observed.Absent();
+    }
+
+    private static Observed observeFormerMember(RefreshTarget target, Membership membership) {
         ObjectNode entry = EngineJson.object();
         entry.putObject("Spec").put("Role", "worker");
+        Entries values = NodeDocument.observedValues(entry, false, false, target);
         return new Observed.Present(
-                NodeDocument.observedValues(entry, false, false, target),
+                membership.isManager() && !membership.isLeaderless()
+                        ? values.with(NodeDocument.SECOND_SWARM, Values.bool(true))
+                        : values,
                 target.outputs().with("role", Values.text("worker")));
+    }
+
+    /**
+     * Returns whether the node's ID now belongs to the host on which a backup was restored. Earlier releases left it in the
+     * state for both nodes.
+     */
+    private static boolean isRestoredElsewhere(ReadContext context, Address node, String id, LocalView localView) {
+        boolean inNoSwarm = localView instanceof LocalView.NoEngine
+                || (localView instanceof LocalView.Reported(Membership membership) && membership.isInactive());
+        return inNoSwarm
+                && Values.textOf(context.outputs(Cluster.ADDRESS), Cluster.FIRST_MANAGER)
+                        .map(host -> Address.parse(host).as("node"))
+                        .filter(restored -> !restored.equals(node))
+                        .flatMap(restored -> NodeDocument.storedId(context, restored))
+                        .equals(Optional.of(id));
     }
 
     private static Entries withStaleAddress(Entries values, ObjectNode entry, LocalView localView) {
@@ -153,6 +189,16 @@ final class NodeRefresher {
                 if (membership.isInactive() || membership.isJoinIncomplete()) {
                     yield new Observed.Absent();
                 }
+                if (FormerMember.detect(context, target.address(), membership, reached)
+                        .isPresent()) {
+                    yield membership.isManager() && target.stored().isPresent()
+                            ? observeFormerMember(target, membership)
+                            : new Observed.Absent();
+                }
+                if (Values.textOf(target.outputs(), FormerMember.FORMER_ID).equals(Optional.of(membership.nodeId()))) {
+                    // This is the restored machine, which the state also has under its new name.
+                    yield new Observed.Absent();
+                }
                 Optional<ObjectNode> entry = membership.nodeId().isEmpty()
                         ? Optional.empty()
                         : reached.engine().find(NodeDocument.path(membership.nodeId()));
@@ -162,14 +208,14 @@ final class NodeRefresher {
                 }
                 yield StaleMember.isStale(context, membership, clusterId)
                         ? new Observed.Absent()
-                        : observeForeign(target.address(), membership);
+                        : observeForeign(context, target.address(), membership);
             }
         };
     }
 
     private static Observed observeWithoutSwarm(
             ReadContext context, Address node, LocalView localView, Optional<String> storedId)
-            throws InterruptedException {
+            throws RemoteException, InterruptedException {
         return switch (localView) {
             case LocalView.NoEngine() -> new Observed.Absent();
             case LocalView.Unreachable(String reason) -> new Observed.Unreachable(reason);
@@ -181,7 +227,7 @@ final class NodeRefresher {
                                 || isStoredNode
                                 || StaleMember.isStale(context, membership, Optional.empty())
                         ? new Observed.Absent()
-                        : observeForeign(node, membership);
+                        : observeForeign(context, node, membership);
             }
         };
     }
@@ -205,11 +251,12 @@ final class NodeRefresher {
         };
     }
 
-    private static Observed observeForeign(Address node, Membership membership) {
+    private static Observed observeForeign(ReadContext context, Address node, Membership membership)
+            throws RemoteException, InterruptedException {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
         return new Observed.Foreign(node.label() + " is in a swarm that skep did not create ("
                 + membership.state() + detail
-                + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
+                + "). " + ForeignSwarm.advice(context, node, membership));
     }
 
     private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {

@@ -42,6 +42,7 @@ import io.skep.swarm.node.membership.RemoveNode;
 import io.skep.swarm.node.membership.RenewAddresses;
 import io.skep.swarm.node.membership.RotateJoinTokens;
 import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.membership.UpdateManagerAddress;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
@@ -182,6 +183,11 @@ public final class NodeType implements ResourceType {
                         : observed);
     }
 
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return OnlyManagerAddress.revise(differences, observed);
+    }
+
     /**
      * Returns the difference that forces an update of the node when its engine has an {@link EngineOutage}. With
      * autolock enabled, any engine change forces an update of a manager, because the change may lock the manager.
@@ -279,6 +285,7 @@ public final class NodeType implements ResourceType {
                 Map.entry("LeaveSwarm", LeaveSwarm.class),
                 Map.entry("RecogniseNode", IdentifyNode.class),
                 Map.entry("RemoveNode", RemoveNode.class),
+                Map.entry("UpdateManagerAddress", UpdateManagerAddress.class),
                 Map.entry("RenewAddresses", RenewAddresses.class));
     }
 }

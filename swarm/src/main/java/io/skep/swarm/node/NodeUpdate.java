@@ -117,6 +117,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
         }
+        steps.addAll(OnlyManagerAddress.updateSteps(change, context));
         if (needsEngineCheck()) {
             steps.addAll(engineChecks);
         }

@@ -9,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.Managers;

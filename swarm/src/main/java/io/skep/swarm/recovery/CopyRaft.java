@@ -8,7 +8,9 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.SwarmDirectory;
 
 /**
  * Copies a manager's Raft log, certificates and keys on its own host, before a recovery modifies them.
@@ -37,15 +39,16 @@ public record CopyRaft(
         String dataRoot = DataRoot.of(HostEngines.reader(context, host));
         Connection connection = context.connect(host);
         CommandResult result =
-                connection.runDetached(context.stepId(), RaftCommands.copy(dataRoot, timestamp), context::progress);
+                connection.runDetached(context.stepId(), SwarmDirectory.copy(dataRoot, timestamp), context::progress);
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.label() + ": failed to copy the Raft log to "
-                            + RaftCommands.copyPath(dataRoot, timestamp) + ", so nothing was changed. Command output: "
+                            + SwarmDirectory.copyPath(dataRoot, timestamp)
+                            + ", so nothing was changed. Command output: "
                             + CommandError.summarize(result),
                     false);
         }
-        context.progress("Saved the copy as " + RaftCommands.copyPath(dataRoot, timestamp));
+        context.progress("Saved the copy as " + SwarmDirectory.copyPath(dataRoot, timestamp));
         return Entries.NONE;
     }
 }

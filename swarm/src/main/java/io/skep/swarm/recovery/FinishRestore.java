@@ -6,6 +6,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 
 /**

@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
@@ -63,12 +64,11 @@ public record ForceNewCluster(
             engine.post(ApiPath.to("/swarm/init"), ForcedCluster.initRequest(context, host, spec, nodeSpec));
         } else {
             requireNoOtherManagers(engine, before);
+            // The backup of an only manager starts with a leader, and with the address of the host that it was taken
+            // on.
+            ForcedCluster.readvertise(context, host, spec, nodeSpec);
         }
-        Membership after = context.poll(
-                TIMEOUT,
-                host.label() + ": the swarm still has no leader",
-                () -> Optional.of(Membership.of(engine))
-                        .filter(current -> current.isManager() && !current.isLeaderless()));
+        Membership after = ForcedCluster.awaitLeader(context, host);
         Optional<String> conflictingClusterId = Cluster.id(context).filter(id -> !id.equals(after.clusterId()));
         if (conflictingClusterId.isPresent()) {
             throw new RemoteException(

@@ -5,6 +5,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.Managers;
 import java.util.List;
 import java.util.Optional;

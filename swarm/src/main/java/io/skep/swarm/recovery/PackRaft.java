@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import java.util.List;

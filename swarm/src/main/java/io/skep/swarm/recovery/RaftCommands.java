@@ -4,6 +4,7 @@ import static io.skep.plans.remote.Command.mutating;
 import static io.skep.plans.remote.Command.readOnly;
 
 import io.skep.plans.remote.Command;
+import io.skep.swarm.manager.SwarmDirectory;
 import java.time.Duration;
 
 /**
@@ -17,13 +18,6 @@ final class RaftCommands {
     // When etcd's Raft logs a vote, it prints the voter's log position first and then the candidate's.
     private static final String VOTE_PATTERN =
             "logterm: [0-9]+, index: [0-9]+[^]]*\\] (sent|cast|ignored|rejected) Msg(Pre)?Vote";
-
-    // Copying a log that is in use is safe. A partial write at its end is not a valid entry yet, and the engine repairs
-    // it at startup.
-    private static final String COPY_SCRIPT = """
-            [ -e "$2" ] && exit 0
-            rm -rf "$2.part" && cp -a "$1/swarm" "$2.part" && mv "$2.part" "$2"
-            """;
 
     private static final String REQUIRE_SYSTEMD =
             "command -v systemctl > /dev/null || { echo 'this needs systemd, which can stop the engine with its socket' >&2; exit 1; }\n";
@@ -48,7 +42,9 @@ final class RaftCommands {
                 touch "$1/skep-restore.part/swarm/skep-restored-$3" &&
                 systemctl stop docker.socket docker.service || return 1
               if [ -e "$1/swarm" ]; then mv "$1/swarm" "$4" || return 1; fi
-              mv "$1/skep-restore.part/swarm" "$1/swarm"
+              chattr +i "$1/containers" ||
+                    echo "warning: cannot hold back containers, so a pinned task may start before the labels are set"
+                mv "$1/skep-restore.part/swarm" "$1/swarm"
             }
             [ -e "$1/swarm/skep-restored-$3" ] || place "$@"
             placed=$?
@@ -70,11 +66,6 @@ final class RaftCommands {
         return dataRoot + "/skep-restore.tar.gz";
     }
 
-    /** Returns the path of the safety copy that is made before a manager's directory is modified. */
-    static String copyPath(String dataRoot, String timestamp) {
-        return dataRoot + "/swarm-before-" + timestamp;
-    }
-
     /**
      * Returns a command that prints the last Raft vote in the engine's log. The first position on that line is the end
      * of the engine's own Raft log.
@@ -92,23 +83,28 @@ final class RaftCommands {
         return readOnly("ls", dataRoot + "/swarm/raft/snap-v3-encrypted", dataRoot + "/swarm/raft/wal-v3-encrypted");
     }
 
-    /** Returns a command that copies the directory while the engine is running. */
-    static Command copy(String dataRoot, String timestamp) {
-        return scriptCommand(COPY_SCRIPT, dataRoot, copyPath(dataRoot, timestamp));
-    }
-
     /** Returns a command that stops the engine, archives the directory and restarts the engine. */
     static Command pack(String dataRoot) {
         return scriptCommand(PACK_SCRIPT, dataRoot, backupArchivePath(dataRoot));
     }
 
     /**
-     * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the
-     * engine.
+     * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the engine. The engine would run the tasks of the manager that was backed up at once, so its
+     * {@code containers} directory is immutable until {@link #allowContainers}.
      */
     static Command unpack(String dataRoot, String sha256, String timestamp) {
         return scriptCommand(
-                UNPACK_SCRIPT, dataRoot, restoreArchivePath(dataRoot), sha256, copyPath(dataRoot, timestamp));
+                UNPACK_SCRIPT,
+                dataRoot,
+                restoreArchivePath(dataRoot),
+                sha256,
+                SwarmDirectory.copyPath(dataRoot, timestamp));
+    }
+
+    /** Returns a command that lets the engine create containers again after {@link #unpack}. */
+    static Command allowContainers(String dataRoot) {
+        return scriptCommand(
+                "! lsattr -d \"$1\" 2> /dev/null | grep -q '^[^ ]*i' || chattr -i \"$1\"", dataRoot + "/containers");
     }
 
     /** Returns a command that removes the backup archive from the host. */

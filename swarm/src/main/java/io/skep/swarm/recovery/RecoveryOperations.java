@@ -9,6 +9,8 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.node.membership.IdentifyNode;
+import io.skep.swarm.node.model.NodeDocument;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +25,13 @@ public final class RecoveryOperations {
      * on it, and remove the other managers from the node list.
      */
     public static List<Step> recoverySteps(State state, Address host, String timestamp) {
-        return List.of(
+        String nodeId = storedNodeId(state, host.as("node"));
+        List<Step> steps = new ArrayList<>(List.of(
                 new CopyRaft(Cluster.ADDRESS, host, timestamp),
-                forceNewCluster(state, host, storedNodeId(state, host.as("node"))),
-                new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.MANAGERS));
+                forceNewCluster(state, host, nodeId, storedSpec(state, host.as("node")))));
+        steps.addAll(expulsions(state, host, nodeId));
+        steps.add(new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.MANAGERS));
+        return steps;
     }
 
     /**
@@ -47,23 +52,37 @@ public final class RecoveryOperations {
         return List.of(new RemoveRemoteArchive(node));
     }
 
-    /** Returns the steps that restore a single-node swarm from an archive that was uploaded to the host. */
-    public static List<Step> restoreSteps(State state, Address host, BackupMetadata metadata, String timestamp) {
-        return List.of(
+    /**
+     * Returns the steps that restore a single-node swarm from an archive that was uploaded to the host.
+     *
+     * @param nodeSpec the spec of the host's node in the topology
+     */
+    public static List<Step> restoreSteps(
+            State state, Address host, Entries nodeSpec, BackupMetadata metadata, String timestamp) {
+        List<Step> steps = new ArrayList<>(List.of(
                 new UnpackRaft(Cluster.ADDRESS, host, metadata.sha256(), timestamp),
-                forceNewCluster(state, host, metadata.nodeId()),
-                new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.ALL),
-                new IdentifyNode(host.as("node")),
-                new FinishRestore(Cluster.ADDRESS, host, metadata.sha256()));
+                forceNewCluster(state, host, metadata.nodeId(), nodeSpec),
+                new ResetRestoredNode(host.as("node"), nodeSpec)));
+        steps.addAll(expulsions(state, host, metadata.nodeId()));
+        steps.add(new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.ALL));
+        steps.add(new IdentifyNode(host.as("node")));
+        steps.add(new FinishRestore(Cluster.ADDRESS, host, metadata.sha256()));
+        return steps;
     }
 
-    private static Step forceNewCluster(State state, Address host, String nodeId) {
+    private static List<ExpelManager> expulsions(State state, Address survivor, String survivorId) {
+        return state.resources().values().stream()
+                .filter(node ->
+                        node.address().kind().equals("node") && !node.address().equals(survivor.as("node")))
+                .filter(node -> Values.textOf(node.outputs(), "role").equals(Optional.of(NodeDocument.MANAGER))
+                        || storedNodeId(state, node.address()).equals(survivorId))
+                .map(node -> new ExpelManager(node.address(), survivorId))
+                .toList();
+    }
+
+    private static Step forceNewCluster(State state, Address host, String nodeId, Entries nodeSpec) {
         return new ForceNewCluster(
-                Cluster.ADDRESS,
-                host,
-                nodeId,
-                fixedSwarmSettings(state),
-                ForcedCluster.addressAttributes(storedSpec(state, host.as("node"))));
+                Cluster.ADDRESS, host, nodeId, fixedSwarmSettings(state), ForcedCluster.addressAttributes(nodeSpec));
     }
 
     /** Returns the path under the engine's data root from which a backup archive is downloaded. */
@@ -79,14 +98,26 @@ public final class RecoveryOperations {
     /** Returns the step types of these operations, keyed by the names that plans and journals store. */
     public static Map<String, Class<? extends Step>> stepTypes() {
         return Map.of(
-                "KeepRaft", CopyRaft.class,
-                "ForceNewCluster", ForceNewCluster.class,
-                "RemoveLostNodes", RemoveLostNodes.class,
-                "PackRaft", PackRaft.class,
-                "AwaitReturn", AwaitManagerReturn.class,
-                "ForgetArchive", RemoveRemoteArchive.class,
-                "UnpackRaft", UnpackRaft.class,
-                "EndRestoration", FinishRestore.class);
+                "KeepRaft",
+                CopyRaft.class,
+                "ForceNewCluster",
+                ForceNewCluster.class,
+                "RemoveLostNodes",
+                RemoveLostNodes.class,
+                "PackRaft",
+                PackRaft.class,
+                "AwaitReturn",
+                AwaitManagerReturn.class,
+                "ForgetArchive",
+                RemoveRemoteArchive.class,
+                "UnpackRaft",
+                UnpackRaft.class,
+                "EndRestoration",
+                FinishRestore.class,
+                "ExpelManager",
+                ExpelManager.class,
+                "ResetRestoredNode",
+                ResetRestoredNode.class);
     }
 
     private static Entries fixedSwarmSettings(State state) {

@@ -5,10 +5,14 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.DataRoot;
+import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeIdentity;
+import java.util.Optional;
 
 /**
  * The host on which a swarm is restored from a backup.
@@ -19,12 +23,12 @@ import io.skep.swarm.manager.Membership;
 public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
 
     /**
-     * Finds the host with the given name. Unless an interrupted restore is being resumed, the host must not be in a
+     * Finds the host with the given name. Unless an interrupted restore is being resumed, the host must not be in another
      * swarm and the old swarm must not be reachable.
      *
      * @throws UserError if the host is unknown or one of these conditions is not met
      */
-    public static RestoreTarget resolve(ReadContext context, String name, String sha256)
+    public static RestoreTarget resolve(ReadContext context, String name, BackupMetadata backup)
             throws RemoteException, InterruptedException {
         Address host = HostLookup.find(context, name)
                 .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: "
@@ -36,16 +40,36 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
         EngineReader engine = HostEngines.reader(context, host);
         String dataRoot = DataRoot.of(engine);
         boolean unpacked = context.connectReadOnly(host)
-                .query(RaftCommands.testRestoreMarker(dataRoot, sha256))
+                .query(RaftCommands.testRestoreMarker(dataRoot, backup.sha256()))
                 .isSuccess();
         if (!unpacked && Managers.find(context) instanceof Managers.SearchResult.Reached manager) {
             throw new UserError("The swarm is still running: manager "
                     + manager.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
         }
-        if (!unpacked && !Membership.of(engine).isInactive()) {
-            throw new UserError(name + " is in a swarm. A backup can be restored only on a host that is not in one."
-                    + " Choose another host, or run `docker swarm leave --force` on this one.");
+        Optional<String> refusal =
+                unpacked ? Optional.empty() : refusal(context, host, Optional.of(backup.clusterId()));
+        if (refusal.isPresent()) {
+            throw new UserError(refusal.get() + ".");
         }
         return new RestoreTarget(host, dataRoot, unpacked);
+    }
+
+    /**
+     * Returns why a backup cannot be restored on the host, without a final period. A member of the lost swarm is accepted,
+     * whatever its condition, because the restore keeps its directory.
+     */
+    static Optional<String> refusal(ReadContext context, Address host, Optional<String> clusterId)
+            throws RemoteException, InterruptedException {
+        Membership membership = Membership.of(HostEngines.reader(context, host));
+        Optional<String> hostClusterId =
+                NodeIdentity.of(context, host, membership).map(NodeIdentity::clusterId);
+        boolean accepted = hostClusterId.isPresent()
+                ? hostClusterId.equals(clusterId)
+                : membership.isInactive() || membership.isJoinIncomplete();
+        return accepted
+                ? Optional.empty()
+                : Optional.of(host.label()
+                        + " is in another swarm than the one that was backed up, so choose another host if you can. "
+                        + ForeignSwarm.advice(context, host, membership));
     }
 }

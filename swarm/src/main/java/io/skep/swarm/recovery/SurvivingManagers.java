@@ -5,6 +5,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import java.util.ArrayList;

@@ -9,12 +9,13 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.Membership;
+import java.util.Optional;
 
 /**
- * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. Fails if the host is in a
- * swarm, unless that swarm was restored from the same archive.
+ * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. The previous directory is kept next to it. Fails if the host is in another swarm.
  *
  * @param address the address of the swarm
  * @param host the host to which the archive was uploaded
@@ -42,13 +43,12 @@ public record UnpackRaft(
         EngineReader engine = HostEngines.reader(context, host);
         String dataRoot = DataRoot.of(engine);
         Connection connection = context.connect(host);
-        if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()
-                && !Membership.of(engine).isInactive()) {
-            throw new RemoteException(
-                    host.label()
-                            + " is in a swarm. A backup can be restored only on a host that is not in one."
-                            + " Choose another host, or run `docker swarm leave --force` on this one.",
-                    false);
+        Optional<String> refusal =
+                connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()
+                        ? Optional.empty()
+                        : RestoreTarget.refusal(context, host, Cluster.id(context));
+        if (refusal.isPresent()) {
+            throw new RemoteException(refusal.get(), false);
         }
         CommandResult result = connection.runDetached(
                 context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);

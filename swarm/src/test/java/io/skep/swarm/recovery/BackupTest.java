@@ -104,7 +104,8 @@ class BackupTest {
         Address host = lost.addHost("n", "10.9.0.1");
         lost.stubRestore("n", "now", originalNodeId);
 
-        List<Step> steps = RecoveryOperations.restoreSteps(state(), host, metadata(originalNodeId), "now");
+        List<Step> steps =
+                RecoveryOperations.restoreSteps(state(), host, Fleet.spec("manager"), metadata(originalNodeId), "now");
         fleet.context.run(steps.subList(0, steps.size() - 1));
         fleet.context.run(steps);
 
@@ -124,10 +125,10 @@ class BackupTest {
         Fleet fleet = threeManagers();
         Address host = restoreOnNewHost(fleet);
 
-        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "n", "sum"))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "n", metadata("node")))
                 .hasMessageContaining("The swarm is still running");
-        assertThatThrownBy(() ->
-                        fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "later")))
+        assertThatThrownBy(() -> fleet.context.run(RecoveryOperations.restoreSteps(
+                        state(), host, Fleet.spec("manager"), metadata("node"), "later")))
                 .hasMessageContaining("n is in a swarm");
     }
 
@@ -159,8 +160,8 @@ class BackupTest {
         Address host = lost.addHost("n", "10.9.0.1");
         lost.stubRestore("n", "now", otherNodeId);
 
-        assertThatThrownBy(() ->
-                        fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata("node"), "now")))
+        assertThatThrownBy(() -> fleet.context.run(
+                        RecoveryOperations.restoreSteps(state(), host, Fleet.spec("manager"), metadata("node"), "now")))
                 .hasMessageContaining("n has the node ID " + otherNodeId + ", but skep expected");
     }
 
@@ -170,7 +171,8 @@ class BackupTest {
         LostFleet lost = new LostFleet(fleet);
         Address host = lost.addHost("n", "10.9.0.1");
         lost.stubRestore("n", "now", originalNodeId);
-        fleet.context.run(RecoveryOperations.restoreSteps(state(), host, metadata(originalNodeId), "now"));
+        fleet.context.run(
+                RecoveryOperations.restoreSteps(state(), host, Fleet.spec("manager"), metadata(originalNodeId), "now"));
         return host;
     }
 
@@ -202,10 +204,10 @@ class BackupTest {
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new UnpackRaft(Cluster.ADDRESS, host, "sum", "now"))))
                 .hasMessageContaining("a is in a swarm");
-        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "a", "sum"))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "a", metadata("node")))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("The swarm is still running");
-        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "x", "sum"))
+        assertThatThrownBy(() -> RestoreTarget.resolve(fleet.context, "x", metadata("node")))
                 .hasMessageContaining("skep apply -target='engine.x'");
     }
 }

@@ -38,6 +38,7 @@ final class LostFleet {
         FakeEngine engine = fleet.engine(name);
         engine.answers(RaftCommands.unpack("/var/lib/docker", "sum", timestamp), () -> {
             swarm.takesPlace(engine, nodeId);
+            engine.answers(RaftCommands.allowContainers("/var/lib/docker"), new CommandResult(0, "", ""));
             engine.answers(RaftCommands.testRestoreMarker("/var/lib/docker", "sum"), new CommandResult(0, "", ""));
             engine.answers(
                     RaftCommands.removeRestoreMarker("/var/lib/docker", "sum"),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
+import io.skep.swarm.manager.SwarmDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ class RaftCommandsTest {
                 .isEqualTo("rm -f /data/swarm/skep-restored-abc");
         assertThat(RaftCommands.listCopies("/data").line()).isEqualTo("find /data -maxdepth 1 -name 'swarm-before-*'");
         assertThat(RaftCommands.removeArchive("/data").line()).isEqualTo("rm -f /data/skep-backup.tar.gz");
-        assertThat(RaftCommands.copy("/data", "now").line())
+        assertThat(SwarmDirectory.copy("/data", "now").line())
                 .startsWith("sh -c '[ -e \"$2\" ] && exit 0\n")
                 .endsWith("' sh /data /data/swarm-before-now");
         assertThat(RaftCommands.pack("/data").line())
@@ -87,9 +88,9 @@ class RaftCommandsTest {
 
     @Test
     void copy_does_not_overwrite_an_existing_copy() throws Exception {
-        assertThat(run(RaftCommands.copy(root.toString(), "now"))).isZero();
+        assertThat(run(SwarmDirectory.copy(root.toString(), "now"))).isZero();
         Files.writeString(root.resolve("swarm/docker-state.json"), "changed");
-        assertThat(run(RaftCommands.copy(root.toString(), "now"))).isZero();
+        assertThat(run(SwarmDirectory.copy(root.toString(), "now"))).isZero();
 
         assertThat(root.resolve("swarm-before-now/docker-state.json")).hasContent("{}");
         assertThat(root.resolve("swarm-before-now.part")).doesNotExist();
@@ -162,7 +163,7 @@ class RaftCommandsTest {
         assertThat(run(RaftCommands.removeRestoreMarker(data, "old"))).isZero();
         assertThat(run(RaftCommands.testRestoreMarker(data, "old"))).isNotZero();
         assertThat(output(RaftCommands.listCopies(data))).isEmpty();
-        run(RaftCommands.copy(data, "now"));
+        run(SwarmDirectory.copy(data, "now"));
         assertThat(output(RaftCommands.listCopies(data))).isEqualTo(data + "/swarm-before-now\n");
     }
 

@@ -17,6 +17,7 @@ import io.skep.swarm.Fleet;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.SwarmDirectory;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,7 +38,7 @@ class RecoveryTest {
             fleet.engine(name).silence();
             fleet.context.makeUnreachable(name);
         }
-        fleet.engine("a").answers(RaftCommands.copy("/var/lib/docker", TIMESTAMP), new CommandResult(0, "", ""));
+        fleet.engine("a").answers(SwarmDirectory.copy("/var/lib/docker", TIMESTAMP), new CommandResult(0, "", ""));
         return fleet;
     }
 
@@ -111,7 +112,7 @@ class RecoveryTest {
                 .contains("\"ForceNewCluster\":true", "\"DataPathPort\":7777", "\"AdvertiseAddr\":\"10.0.0.10\"")
                 .doesNotContain("AutoLock");
         assertThat(fleet.engine("a").commands().getFirst())
-                .isEqualTo(RaftCommands.copy("/var/lib/docker", TIMESTAMP).line());
+                .isEqualTo(SwarmDirectory.copy("/var/lib/docker", TIMESTAMP).line());
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("Removed manager b"));
     }
 
@@ -232,7 +233,7 @@ class RecoveryTest {
         Fleet fleet = fleetWithLostQuorum();
         fleet.engine("a")
                 .answers(
-                        RaftCommands.copy("/var/lib/docker", TIMESTAMP),
+                        SwarmDirectory.copy("/var/lib/docker", TIMESTAMP),
                         new CommandResult(1, "", "cp: No space left on device"));
 
         assertThatThrownBy(() -> fleet.context.run(recoverySteps(fleet)))

@@ -37,7 +37,8 @@ class RestoredElsewhereTest {
         lost = new LostFleet(fleet);
         Address host = lost.addHost("n", "10.9.0.1");
         lost.stubRestore("n", "now", id);
-        fleet.context.run(RecoveryOperations.restoreSteps(BackupTest.state(), host, BackupTest.metadata(id), "now"));
+        fleet.context.run(RecoveryOperations.restoreSteps(
+                BackupTest.state(), host, Fleet.spec("manager"), BackupTest.metadata(id), "now"));
         for (String lostHost : List.of("a", "b", "c")) {
             fleet.context.forget(Fleet.node(lostHost));
         }

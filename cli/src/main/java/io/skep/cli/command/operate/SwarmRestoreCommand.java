@@ -1,10 +1,12 @@
 package io.skep.cli.command.operate;
 
+import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
@@ -12,6 +14,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupMetadata;
@@ -46,7 +49,8 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "NAME",
             required = true,
-            description = "The host that becomes the only manager. Its engine must be running and not in a swarm.")
+            description =
+                    "The host that becomes the only manager. Its engine must be running and not in another swarm.")
     private @Nullable String host;
 
     @Option(
@@ -60,11 +64,11 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session ->
-                session.withTopology((_, loaded) -> restore(session, new SwarmOperationRunner(session, loaded))));
+        return options.run(session -> session.withTopology((_, loaded) -> restore(session, loaded)));
     }
 
-    private ExitCode restore(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
+    private ExitCode restore(CommandSession session, LoadedTopology loaded) throws InterruptedException {
+        SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
         Path backupPath = session.skep().directory().resolve(String.valueOf(file));
         BackupFile backup = BackupFile.read(backupPath, session.backend().encryption());
         Optional<State> state = runner.loadState();
@@ -78,10 +82,8 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             backup.metadata().requireSameSwarm(refreshResult.context());
             HostLookup.find(refreshResult.context(), String.valueOf(host))
                     .ifPresent(hostAddress -> SwarmBackupCommand.rejectSimulatedHost(state.get(), hostAddress));
-            RestoreTarget destination = RestoreTarget.resolve(
-                    refreshResult.context(),
-                    String.valueOf(host),
-                    backup.metadata().sha256());
+            RestoreTarget destination =
+                    RestoreTarget.resolve(refreshResult.context(), String.valueOf(host), backup.metadata());
             runner.print(describeRestore(backup.metadata(), destination.host()));
             if (!confirm(runner, state.get(), resume)) {
                 return ExitCode.REFUSED;
@@ -93,8 +95,12 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                                 backup.archive(),
                                 RecoveryOperations.restoreArchivePath(destination.dataRoot()));
             }
+            Entries nodeSpec = loaded.topology()
+                    .map(topology -> topology.resources().get(destination.host().as("node")))
+                    .map(Resource::spec)
+                    .orElse(Entries.NONE);
             List<Step> steps = RecoveryOperations.restoreSteps(
-                    state.get(), destination.host(), backup.metadata(), runner.timestamp());
+                    state.get(), destination.host(), nodeSpec, backup.metadata(), runner.timestamp());
             Optional<ExitCode> failure = runner.execute(steps, resume);
             if (failure.isEmpty()) {
                 runner.print("\nRestored the swarm from the backup, with one node. Run `"
@@ -128,7 +134,8 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     private static String describeRestore(BackupMetadata metadata, Address host) {
         return "Swarm " + metadata.clusterId() + " will be restored from the backup taken on " + metadata.host() + " ("
                 + metadata.address() + ") at " + metadata.createdAt() + ", with " + host.label()
-                + " as its only node.\n"
+                + " as its only node.\nThe engine on " + host.label()
+                + " restarts, and its current swarm directory is kept as swarm-before-TIMESTAMP.\n"
                 + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: "
                 + String.join(", ", metadata.nodes())
                 + ".\nSurviving nodes must not stay in the old swarm. Power them off, or let the next apply join them"

@@ -15,4 +15,9 @@ public record Difference(
         String path,
         Value before,
         Value after,
-        @JsonProperty("replaces") boolean forcesReplacement) {}
+        @JsonProperty("replaces") boolean forcesReplacement) {
+    /** Returns the same difference as one that an update resolves. */
+    public Difference inPlace() {
+        return new Difference(path, before, after, false);
+    }
+}

@@ -77,6 +77,15 @@ public interface ResourceType {
     List<Step> deleteSteps(Change.Delete delete, PlanContext context);
 
     /**
+     * Returns the differences to plan, given those that the schema yields. A type overrides this if the observed values
+     * show more than a comparison can, for example that a host with another address is still the same machine. Has no
+     * side effects.
+     */
+    default List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return differences;
+    }
+
+    /**
      * Returns the differences that a planned change to a dependency will cause, although nothing differs yet. For
      * example, an engine must load an image archive again when the archive is rebuilt. Called for each dependency of an
      * existing resource. Has no side effects.

@@ -176,8 +176,9 @@ final class ChangePlanner {
 
     private Change planExisting(Address address, Entries spec, Entries values, Resource resource) {
         Lifecycle lifecycle = inputs.directives().lifecycle(address);
-        List<Difference> differences = new ArrayList<>(inputs.differ()
-                .differences(inputs.types().of(address).schema(), spec, inputs.storedSpec(address), values));
+        ResourceType type = inputs.types().of(address);
+        List<Difference> differences = new ArrayList<>(type.reviseDifferences(
+                inputs.differ().differences(type.schema(), spec, inputs.storedSpec(address), values), values));
         differences.removeIf(candidate -> IgnoreChanges.isIgnored(lifecycle, candidate));
         boolean forcesReplacement = differences.stream().anyMatch(Difference::forcesReplacement);
         List<Address> recreatedDependencies =
@@ -192,7 +193,6 @@ final class ChangePlanner {
                         ? Optional.of(Change.Cause.NEEDS)
                         : requestedReplacement(address, lifecycle);
         if (cause.isPresent()) {
-            ResourceType type = inputs.types().of(address);
             boolean createBeforeDestroy = lifecycle.createBeforeDestroy()
                     || (type.createsBeforeDestroy()
                             && cause.get() != Change.Cause.NEEDS

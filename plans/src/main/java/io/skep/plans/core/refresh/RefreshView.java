@@ -104,10 +104,23 @@ public record RefreshView(
         return context.hosts().look(host, connectionOutputs(host, deferredValues()));
     }
 
+    @Override
+    public ReadOnlyConnection connectReadOnly(Address host, Entries outputs)
+            throws RemoteException, InterruptedException {
+        JumpResolver resolver =
+                new JumpResolver(address -> address.equals(host) ? outputs : resourceOutputs.get(address));
+        return context.hosts().look(host, connectionOutputs(host, resolver, deferredValues()));
+    }
+
     /** Returns a host's outputs as a connection needs them: with its jump hosts, its secrets and absolute paths. */
     public Entries connectionOutputs(Address host, DeferredValues deferredValues) throws RemoteException {
+        return connectionOutputs(host, new JumpResolver(resourceOutputs::get), deferredValues);
+    }
+
+    private Entries connectionOutputs(Address host, JumpResolver resolver, DeferredValues deferredValues)
+            throws RemoteException {
         LocalPaths paths = new LocalPaths(directory());
-        Entries outputs = deferredValues.reveal(new JumpResolver(resourceOutputs::get).resolve(host));
+        Entries outputs = deferredValues.reveal(resolver.resolve(host));
         Optional<Path> missing = paths.missingGeneratedKey(outputs);
         if (missing.isPresent()) {
             throw new RemoteException(host.label() + ": " + GeneratedKeys.missingKeyMessage(missing.get()), false);

@@ -9,10 +9,14 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ForeignSwarm;
+import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -50,7 +54,9 @@ public record JoinNode(Address address, Entries spec) implements Step {
                 () -> Optional.of(Membership.of(engine))
                         .filter(current -> !current.state().equals(Membership.PENDING)
                                 || (current.isJoinIncomplete() && context.now().isAfter(deadline))));
-        if (!before.isInactive() && !isMember(context, engine, before)) {
+        if (!before.isInactive() && FormerMember.leave(context, address, before)) {
+            before = before.afterLeaving();
+        } else if (!before.isInactive() && !isMember(context, engine, before)) {
             engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
             before = before.afterLeaving();
         }
@@ -101,7 +107,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
      */
     private boolean isMember(ApplyContext context, EngineApi engine, Membership membership)
             throws RemoteException, InterruptedException {
-        if (membership.isJoinIncomplete()) {
+        if (membership.isJoinIncomplete() && !isManagerOfAnotherSwarm(context, membership)) {
             context.progress("An earlier join of " + address.label() + " failed. The host will leave and rejoin");
             return false;
         }
@@ -125,9 +131,18 @@ public record JoinNode(Address address, Entries spec) implements Step {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
         throw new RemoteException(
-                engine.host() + ": " + problem + " (" + membership.state() + detail
-                        + "). Run `docker swarm leave --force` on the host, then run `skep apply` again",
+                engine.host() + ": " + problem + " (" + membership.state() + detail + "). "
+                        + ForeignSwarm.advice(context, address, membership),
                 false);
+    }
+
+    /** A manager whose Raft log is damaged reports the same state as a host whose join failed. */
+    private boolean isManagerOfAnotherSwarm(ApplyContext context, Membership membership)
+            throws RemoteException, InterruptedException {
+        return NodeIdentity.of(context, address, membership)
+                .filter(identity ->
+                        identity.isManager() && !Cluster.id(context).equals(Optional.of(identity.clusterId())))
+                .isPresent();
     }
 
     private static boolean isStaleMember(ApplyContext context, Membership membership) throws InterruptedException {

@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaveCheck;
 import io.skep.swarm.manager.Managers;
@@ -49,6 +50,10 @@ public record LeaveSwarm(
         if (before.isEmpty() || before.get().isInactive()) {
             return Entries.NONE;
         }
+        boolean mayHaveRaftLog = before.get().isManager() || !before.get().isActive();
+        if (mayHaveRaftLog && FormerMember.leave(context, address, before.get())) {
+            return Entries.NONE;
+        }
         Optional<String> storedId = NodeDocument.storedId(context, address);
         boolean idDiffers = storedId.filter(before.get().nodeId()::equals).isEmpty();
         boolean mayBeSameNode =
@@ -59,13 +64,15 @@ public record LeaveSwarm(
         }
         EngineApi engine = HostEngines.api(context, address);
         Membership membership = before.get();
-        if (membership.isManager() && isDemoted(context, storedId.get())) {
+        boolean demoted = membership.isManager() && isDemoted(context, storedId.get());
+        // A manager that is cut off from the leader, for example by a new address, may never learn of its demotion.
+        if (demoted && !membership.isLeaderless()) {
             membership = context.poll(
                     DEMOTION_TIMEOUT,
                     address.label() + ": the demoted node did not stop acting as a manager",
                     () -> Optional.of(Membership.of(engine)).filter(current -> !current.isManager()));
         }
-        if (membership.isManager()) {
+        if (membership.isManager() && !demoted) {
             checkLastManagerMayLeave(context, engine, storedId.get());
         }
         boolean force = membership.isManager() || !membership.isActive();

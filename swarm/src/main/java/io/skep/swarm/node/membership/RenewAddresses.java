@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
@@ -29,9 +30,10 @@ public record RenewAddresses(Address address) implements Step {
 
     private static final Duration ROLE_CHANGE_TIMEOUT = Duration.ofMinutes(2);
 
+    /** Returns the swarm, so that no two steps change a manager's address at once. */
     @Override
     public Address target() {
-        return address.as("host");
+        return Cluster.ADDRESS;
     }
 
     @Override

@@ -23,7 +23,10 @@ public final class NodeDocument {
     public static final String EXCLUSIVE = "exclusive";
     public static final String OTHER_LABELS = "other_labels";
     public static final String STALE_ADDRESS = "former_address";
-    private static final String NODE_ID = "node_id";
+    /** The observed value that is true if the host is a manager of a second swarm with this swarm's ID. */
+    public static final String SECOND_SWARM = "second_swarm";
+
+    public static final String NODE_ID = "node_id";
 
     private NodeDocument() {}
 

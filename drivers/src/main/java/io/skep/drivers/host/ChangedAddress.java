@@ -1,0 +1,99 @@
+package io.skep.drivers.host;
+
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Site;
+import io.skep.drivers.registry.Drivers;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what a new {@code address} of an existing machine means. If the same machine answers there, the host is
+ * updated and keeps its engine and its node. Otherwise it is replaced.
+ */
+record ChangedAddress(MachineIdentity identity) {
+
+    private static final String ADDRESS = "address";
+    private static final String PATH = "settings[\"address\"]";
+
+    /** The observed value that holds the configured address, if the machine was recognized there. */
+    private static final String MOVED_TO = "moved_to";
+
+    /**
+     * Returns the observation with the endpoint at the configured address if the machine is there, and unchanged if the
+     * address is the same or belongs to another machine. The host is unreachable if nothing answers at either address,
+     * because a mistyped address must not discard what the state knows about the machine.
+     */
+    Observed follow(ReadContext context, RefreshTarget target, HostTag tag, Observed.Present atStoredAddress)
+            throws RemoteException, InterruptedException {
+        Address host = target.address();
+        HostSpec stored = HostSpec.of(host, target.spec());
+        HostSpec desired = HostSpec.of(host, target.desired().orElse(target.spec()));
+        Driver driver = Drivers.named(stored.driver());
+        Optional<String> address = Values.textOf(desired.settings(), ADDRESS);
+        if (!driver.adopts()
+                || !desired.driver().equals(stored.driver())
+                || address.isEmpty()
+                || address.equals(Values.textOf(stored.settings(), ADDRESS))
+                || context.outputs(host.as("node")).entries().isEmpty()) {
+            return atStoredAddress;
+        }
+        Site site = Site.of(context, HostSpec.settingsForRefresh(target).with(ADDRESS, Values.text(address.get())));
+        Optional<Found> found = driver.find(site, tag);
+        if (found.isEmpty()) {
+            return atStoredAddress;
+        }
+        Entries outputs = HostType.outputsOf(site, stored.name(), found.get());
+        try {
+            return identity.matches(context, host, context.connectReadOnly(host, Entries.NONE.learned(outputs)))
+                    ? new Observed.Present(atStoredAddress.values().with(MOVED_TO, Values.text(address.get())), outputs)
+                    : atStoredAddress;
+        } catch (RemoteException failure) {
+            return responds(context, host)
+                    ? atStoredAddress
+                    : new Observed.Unreachable("cannot tell whether " + address.get() + " is still the machine of host "
+                            + stored.name() + ", which does not respond at its previous address either: "
+                            + failure.getMessage());
+        }
+    }
+
+    private static boolean responds(ReadContext context, Address host) throws InterruptedException {
+        try {
+            context.connectReadOnly(host);
+            return true;
+        } catch (RemoteException _) {
+            return false;
+        }
+    }
+
+    /** Returns the differences, in which the address of a recognized machine no longer forces a replacement. */
+    static List<Difference> revise(List<Difference> differences, Entries observed) {
+        boolean recognized = Values.textOf(observed, MOVED_TO).isPresent();
+        return differences.stream()
+                .map(difference -> recognized && difference.path().equals(PATH) ? difference.inPlace() : difference)
+                .toList();
+    }
+
+    /** Returns the warning for a recognized machine. It tells how to proceed if the rest of the plan is refused. */
+    static List<Diagnostic> warnings(Address host, Observed observed) {
+        return observed instanceof Observed.Present(Entries values, Entries _)
+                ? Values.textOf(values, MOVED_TO).stream()
+                        .map(address -> Diagnostic.warning(
+                                        "Host has a new address",
+                                        host + " is the same machine at " + address + ", so it is not replaced.")
+                                .withHint("Other commands use the previous address until this is applied. To save only"
+                                        + " the address, run `skep apply -target='" + host + "'`."))
+                        .toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,77 @@
+package io.skep.swarm.manager;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Detects a host that has this swarm's ID but is no longer one of its nodes, because a recovery or a restore continued
+ * the swarm without it. Enough such managers elect a leader of their own, and run a second swarm with the same ID.
+ */
+public final class FormerMember {
+
+    /** The output of a node whose ID passed to another host when a backup was restored there. */
+    public static final String FORMER_ID = "former_node_id";
+
+    private FormerMember() {}
+
+    /** Returns the host's identity if it is provably a former member of the swarm that {@code manager} manages. */
+    public static Optional<NodeIdentity> detect(
+            ReadContext context, Address node, Membership membership, Managers.SearchResult.Reached manager)
+            throws RemoteException, InterruptedException {
+        Optional<NodeIdentity> identity = NodeIdentity.of(context, node, membership)
+                .filter(found -> found.clusterId().equals(manager.membership().clusterId()));
+        if (identity.isEmpty()) {
+            return identity;
+        }
+        String id = identity.get().nodeId();
+        Optional<ObjectNode> entry = manager.engine().find(ApiPath.to("/nodes", id));
+        // The state may have the restored machine under its previous name too. That machine has the entry's address.
+        boolean restoredElsewhere = Values.textOf(context.outputs(node), FORMER_ID)
+                        .equals(Optional.of(id))
+                && !manager.membership().address().equals(membership.address())
+                && entry.filter(found -> found.at("/Status/Addr").asString("").equals(membership.address()))
+                        .isEmpty();
+        return entry.isEmpty() || restoredElsewhere ? identity : Optional.empty();
+    }
+
+    /** Makes the host leave if it is a former member, and returns whether it was one. */
+    public static boolean leave(ApplyContext context, Address node, Membership membership)
+            throws RemoteException, InterruptedException {
+        Optional<NodeIdentity> identity = Managers.find(context) instanceof Managers.SearchResult.Reached manager
+                ? detect(context, node, membership, manager)
+                : Optional.empty();
+        if (identity.isEmpty()) {
+            return false;
+        }
+        EngineApi engine = HostEngines.api(context, node);
+        if (identity.get().isManager()) {
+            keepRaftLog(context, node, DataRoot.of(engine), identity.get().nodeId());
+        }
+        engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
+        return true;
+    }
+
+    /** Copies the Raft log, which may be the only one with the changes that the swarm did not receive. */
+    private static void keepRaftLog(ApplyContext context, Address node, String dataRoot, String nodeId)
+            throws RemoteException, InterruptedException {
+        String suffix = "rejoin-" + nodeId;
+        String path = SwarmDirectory.copyPath(dataRoot, suffix);
+        CommandResult result = context.connect(node.as("host")).run(SwarmDirectory.copy(dataRoot, suffix));
+        if (!result.isSuccess()) {
+            throw new RemoteException(
+                    node.label() + " did not leave its previous swarm, because its Raft log could not be copied to "
+                            + path + ": " + result.stderr().strip() + ". Fix the cause and run `skep apply` again",
+                    false);
+        }
+        context.progress("Saved the previous Raft log of " + node.label() + " as " + path
+                + ". It contains the swarm's keys, so delete it when you no longer need it");
+    }
+}

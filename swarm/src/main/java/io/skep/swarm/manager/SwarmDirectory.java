@@ -1,0 +1,38 @@
+package io.skep.swarm.manager;
+
+import io.skep.plans.remote.Command;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Keeps an engine's {@code swarm} directory from being erased. A manager's directory may be the only copy of its swarm,
+ * and {@code docker swarm leave --force} deletes it, so skep never advises that command.
+ */
+public final class SwarmDirectory {
+
+    // Copying a log that is in use is safe. A partial write at its end is not a valid entry yet, and the engine repairs
+    // it at startup.
+    private static final String COPY_SCRIPT = """
+            [ -e "$2" ] && exit 0
+            rm -rf "$2.part" && cp -a "$1/swarm" "$2.part" && mv "$2.part" "$2"
+            """;
+
+    private SwarmDirectory() {}
+
+    /** Returns the path of the safety copy that is made before a manager's directory is modified. */
+    public static String copyPath(String dataRoot, String suffix) {
+        return dataRoot + "/swarm-before-" + suffix;
+    }
+
+    /** Returns a command that copies the directory while the engine is running, unless the copy exists. */
+    public static Command copy(String dataRoot, String suffix) {
+        return Command.mutating("sh", "-c", COPY_SCRIPT, "sh", dataRoot, copyPath(dataRoot, suffix))
+                .withTimeout(Duration.ofMinutes(10));
+    }
+
+    /** Returns the shell command with which the user takes a host out of its swarm and keeps that swarm's data. */
+    public static String setAsideCommand(String dataRoot) {
+        return "systemctl stop docker.socket docker && mv " + Command.quoteAll(List.of(dataRoot + "/swarm")) + " "
+                + Command.quoteAll(List.of(copyPath(dataRoot, ""))) + "$(date +%s) && systemctl start docker";
+    }
+}

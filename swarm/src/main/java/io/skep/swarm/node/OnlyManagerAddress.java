@@ -1,0 +1,127 @@
+package io.skep.swarm.node;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ForcedCluster;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.MovedAddress;
+import io.skep.swarm.node.membership.UpdateManagerAddress;
+import io.skep.swarm.node.model.NodeDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Observes and plans around an only manager whose host has a new address. It cannot rejoin like other nodes, and needs
+ * no change while it is alone. Its address is updated once workers are cut off or a node is about to join.
+ */
+final class OnlyManagerAddress {
+
+    /** The observed value that is true if the manager advertises an address that its host no longer has. */
+    private static final String MOVED = "moved";
+
+    /** The observed value that is true if workers look for the manager at its previous address. */
+    private static final String CUT_OFF = "workers_cut_off";
+
+    private static final Set<String> ADDRESS_ATTRIBUTES = Set.of("advertise_addr", "listen_addr", "data_path_addr");
+
+    private OnlyManagerAddress() {}
+
+    /** Returns the observed values of the only manager, with what is wrong about its address. */
+    static Entries observe(
+            ReadContext context, RefreshTarget target, EngineReader manager, Membership membership, Entries values)
+            throws RemoteException, InterruptedException {
+        boolean lost = MovedAddress.hasLostAddress(
+                context,
+                target.address().as("host"),
+                membership,
+                target.desired().orElse(target.spec()));
+        if (!lost && !isStale(values)) {
+            return values;
+        }
+        Set<String> stored = context.outputs("node").values().stream()
+                .flatMap(outputs -> NodeDocument.id(outputs).stream())
+                .collect(Collectors.toSet());
+        List<Boolean> workersReady = manager.list(ApiPath.to("/nodes")).stream()
+                .filter(entry -> !NodeDocument.isManager(entry)
+                        && stored.contains(entry.path("ID").asString("")))
+                .map(entry -> NodeDocument.state(entry).equals("ready"))
+                .toList();
+        // A worker that is ready proves that the address works, for example through NAT.
+        Entries result = lost && !workersReady.contains(true)
+                ? values.with(MOVED, Values.bool(true))
+                        .with(NodeDocument.STALE_ADDRESS, Values.text(membership.address()))
+                : values;
+        return isStale(result) && workersReady.contains(false) ? result.with(CUT_OFF, Values.bool(true)) : result;
+    }
+
+    /** Returns the differences of a node. Those in the addresses of a moved only manager are resolved in place. */
+    static List<Difference> revise(List<Difference> differences, Entries observed) {
+        List<Difference> revised = new ArrayList<>();
+        differences.forEach(difference -> revised.add(
+                is(observed, MOVED) && ADDRESS_ATTRIBUTES.contains(difference.path())
+                        ? difference.inPlace()
+                        : difference));
+        if (is(observed, CUT_OFF)) {
+            revised.add(new Difference(
+                    NodeDocument.STALE_ADDRESS, observed.get(NodeDocument.STALE_ADDRESS), Value.NOTHING, false));
+        }
+        return revised;
+    }
+
+    /** Returns the step that an update of a node starts with, if it is the only manager and needs its new address. */
+    static List<Step> updateSteps(Change.Update change, PlanContext context) {
+        boolean needed = is(change.before(), CUT_OFF)
+                || (isStale(change.before()) && context.isPending(change.address()))
+                || change.differences().stream().map(Difference::path).anyMatch(ADDRESS_ATTRIBUTES::contains);
+        return needed ? List.of(step(change.address(), change.address(), context)) : List.of();
+    }
+
+    /** Returns the step that precedes a join, if the node would otherwise be sent to the manager's previous address. */
+    static List<Step> stepsBeforeJoin(Address node, PlanContext context) {
+        return staleManager(context)
+                .filter(manager -> context.observed(manager) instanceof Observed.Present(Entries values, Entries _)
+                        && (is(values, MOVED) || is(values, CUT_OFF)))
+                .map(manager -> List.of(step(node, manager, context)))
+                .orElse(List.of());
+    }
+
+    /** Returns the manager whose address in the Raft log is not that of its host, after a move or a restore. */
+    static Optional<Address> staleManager(PlanContext context) {
+        return Cluster.principalManager(context)
+                .map(host -> host.as("node"))
+                .filter(node -> context.observed(node) instanceof Observed.Present(Entries values, Entries _)
+                        && isStale(values));
+    }
+
+    private static Step step(Address node, Address manager, PlanContext context) {
+        return new UpdateManagerAddress(
+                node,
+                manager,
+                ForcedCluster.immutableSettings(context.spec(Cluster.ADDRESS).orElse(Entries.NONE)),
+                ForcedCluster.addressAttributes(context.spec(manager).orElse(Entries.NONE)));
+    }
+
+    private static boolean isStale(Entries values) {
+        return Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent();
+    }
+
+    private static boolean is(Entries values, String flag) {
+        return Values.boolOf(values, flag).orElse(false);
+    }
+}

@@ -1,0 +1,96 @@
+package io.skep.swarm.node.membership;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ForcedCluster;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.node.model.NodeDocument;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Makes the only manager advertise the new address of its host, which restarts its tasks, and reconnects the workers
+ * that look for it at the previous one. Every node keeps its ID.
+ *
+ * @param address the manager's node, or a node that is about to join
+ * @param manager the manager's node
+ * @param spec the swarm's settings that the engine would otherwise reset
+ * @param nodeSpec the addresses from the manager's spec
+ */
+public record UpdateManagerAddress(Address address, Address manager, Entries spec, Entries nodeSpec) implements Step {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** Returns the swarm, so that no two steps change the manager's address at once. */
+    @Override
+    public Address target() {
+        return Cluster.ADDRESS;
+    }
+
+    @Override
+    public String title() {
+        return "Make " + manager.label() + " advertise its new address";
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, manager);
+        ForcedCluster.readvertise(context, manager.as("host"), spec, nodeSpec);
+        for (StaleAddress stale : StaleAddress.findAll(context)) {
+            List<Address> workers = runningWorkers(context);
+            List<Address> cutOff = notReady(context, engine, workers);
+            if (workers.isEmpty() || (cutOff.isEmpty() && !address.equals(manager))) {
+                continue;
+            }
+            for (Address worker : workers) {
+                AddressRedirect.add(context.connect(worker.as("host")), stale);
+            }
+            context.poll(
+                    TIMEOUT,
+                    "the workers did not reconnect to " + manager.label() + " at " + stale.current(),
+                    () -> Optional.of(notReady(context, engine, workers)).filter(List::isEmpty));
+            new RenewAddresses(workers.getFirst()).run(context);
+        }
+        return Entries.NONE;
+    }
+
+    /** Returns the other nodes whose hosts respond and still are those nodes. The plan replaces the rest. */
+    private List<Address> runningWorkers(ApplyContext context) {
+        List<Address> workers = new ArrayList<>();
+        for (Address node : context.outputs("node").keySet()) {
+            boolean staysMember = context.observed(node) instanceof Observed.Present(Entries values, Entries _)
+                    && Values.boolOf(values, NodeDocument.JOINED).orElse(false)
+                    && context.observed(node.as("engine")) instanceof Observed.Present
+                    && !context.isBeingRemoved(node);
+            if (staysMember && !node.equals(manager)) {
+                workers.add(node);
+            }
+        }
+        return workers;
+    }
+
+    private static List<Address> notReady(ApplyContext context, EngineApi manager, List<Address> nodes)
+            throws RemoteException, InterruptedException {
+        Set<String> ready = manager.list(ApiPath.to("/nodes")).stream()
+                .filter(entry -> NodeDocument.state(entry).equals("ready"))
+                .map(entry -> entry.path("ID").asString(""))
+                .collect(Collectors.toSet());
+        return nodes.stream()
+                .filter(node -> NodeDocument.storedId(context, node)
+                        .filter(ready::contains)
+                        .isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,41 @@
+package io.skep.swarm.recovery;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.FormerMember;
+import io.skep.swarm.node.model.NodeDocument;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Records in the state that a manager is not part of the recovered swarm. If it returns with enough others to elect a
+ * leader, their swarm has the same ID as the recovered one, and only the state tells which of the two skep must use.
+ *
+ * @param address the manager's node
+ * @param survivorId the node ID of the remaining manager, which a restored host takes from the host that was backed up
+ */
+public record ExpelManager(Address address, String survivorId) implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Record that " + address.label() + " is no longer a manager";
+    }
+
+    @Override
+    public Entries run(ApplyContext context) {
+        Entries outputs = Entries.NONE.with("role", Values.text("worker"));
+        return NodeDocument.storedId(context, address).equals(Optional.of(survivorId))
+                ? outputs.overlaidWith(Entries.of(
+                        Map.of(NodeDocument.NODE_ID, Value.NOTHING, FormerMember.FORMER_ID, Values.text(survivorId))))
+                : outputs;
+    }
+}

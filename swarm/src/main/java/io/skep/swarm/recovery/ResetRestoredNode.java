@@ -1,0 +1,60 @@
+package io.skep.swarm.recovery;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.DataRoot;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.node.model.NodeDocument;
+import java.time.Duration;
+
+/**
+ * Gives a restored node the labels and availability of its own host in place of those in the backup, and then lets the
+ * engine create containers again. Until then, a task that is pinned to the host that was backed up cannot start here.
+ *
+ * @param address the node of the host on which the swarm was restored
+ * @param spec that node's spec in the topology
+ */
+public record ResetRestoredNode(Address address, Entries spec) implements Step {
+
+    /** How long the manager gets to withdraw the tasks that the new labels no longer allow. */
+    private static final Duration WITHDRAWAL_TIME = Duration.ofSeconds(2);
+
+    @Override
+    public Address target() {
+        return address.as("host");
+    }
+
+    @Override
+    public String title() {
+        return "Give " + address.label() + " its own labels and availability";
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, address);
+        String id = Membership.ofManager(engine).nodeId();
+        Entries desired = context.resolve(spec);
+        engine.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> {
+            Values.textMapOf(desired, "labels").forEach(current.putObject("Labels")::put);
+            return current.put(
+                    "Availability", Values.textOf(desired, "availability").orElse("active"));
+        });
+        context.sleep(WITHDRAWAL_TIME);
+        String dataRoot = DataRoot.of(engine);
+        CommandResult result = context.connect(target()).run(RaftCommands.allowContainers(dataRoot));
+        if (!result.isSuccess()) {
+            throw new RemoteException(
+                    address.label() + " cannot create containers until `chattr -i " + dataRoot
+                            + "/containers` succeeds on it: " + CommandError.summarize(result),
+                    false);
+        }
+        return Entries.NONE;
+    }
+}
