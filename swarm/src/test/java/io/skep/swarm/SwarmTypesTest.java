@@ -33,7 +33,7 @@ class SwarmTypesTest {
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(57);
+        assertThat(names).doesNotHaveDuplicates().hasSize(60);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.skep.drivers.registry.Drivers;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -61,9 +62,12 @@ record ChangedAddress(MachineIdentity identity) {
         } catch (RemoteException failure) {
             return responds(context, host)
                     ? atStoredAddress
-                    : new Observed.Unreachable("cannot tell whether " + address.get() + " is still the machine of host "
-                            + stored.name() + ", which does not respond at its previous address either: "
-                            + failure.getMessage());
+                    : new Observed.Unreachable(
+                            "cannot tell whether " + address.get() + " is still the machine of host "
+                                    + stored.name() + ", which does not respond at its previous address either: "
+                                    + failure.getMessage(),
+                            NextStep.manual("Check the address of " + host
+                                    + ", and that its host key is known for that address."));
         }
     }
 

@@ -76,7 +76,7 @@ public record InitSwarm(
 
     private RemoteException alreadyInSwarmError(ApplyContext context, Membership membership, String reason)
             throws RemoteException, InterruptedException {
-        return new RemoteException(
-                host.label() + " " + reason.strip() + ". " + ForeignSwarm.advice(context, host, membership), false);
+        return new RemoteException(host.label() + " " + reason.strip(), false)
+                .advising(ForeignSwarm.nextSteps(context, host, membership));
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -50,12 +51,13 @@ public final class ForcedCluster {
         }
         if (Autolock.isEnabled(before)) {
             throw new RemoteException(
-                    host.label() + " still advertises " + before.address()
-                            + ", and an autolocked manager would lose its swarm if"
-                            + " that address were changed (moby/moby#36852). Set autolock = false, run `skep apply -target="
-                            + Cluster.ADDRESS
-                            + "` and then `skep apply`, and turn autolock on again",
-                    false);
+                            host.label() + " still advertises " + before.address()
+                                    + ", and an autolocked manager would lose its swarm if that address were changed (moby/moby#36852)",
+                            false)
+                    .advising(
+                            NextStep.manual("Set autolock = false until the next apply has succeeded."),
+                            NextStep.skep("apply", "-target=" + Cluster.ADDRESS),
+                            NextStep.skep("apply"));
         }
         engine.post(ApiPath.to("/swarm/init"), initRequest(context, host, spec, nodeSpec));
         awaitLeader(context, host);

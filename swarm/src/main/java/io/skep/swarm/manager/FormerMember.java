@@ -2,6 +2,7 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -67,9 +68,11 @@ public final class FormerMember {
         CommandResult result = context.connect(node.as("host")).run(SwarmDirectory.copy(dataRoot, suffix));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    node.label() + " did not leave its previous swarm, because its Raft log could not be copied to "
-                            + path + ": " + result.stderr().strip() + ". Fix the cause and run `skep apply` again",
-                    false);
+                            node.label()
+                                    + " did not leave its previous swarm, because its Raft log could not be copied to "
+                                    + path + ": " + result.stderr().strip(),
+                            false)
+                    .advising(NextStep.manual("Fix the cause, such as a full disk."));
         }
         context.progress("Saved the previous Raft log of " + node.label() + " as " + path
                 + ". It contains the swarm's keys, so delete it when you no longer need it");

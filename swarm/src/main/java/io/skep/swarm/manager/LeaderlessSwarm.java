@@ -14,11 +14,14 @@ import java.util.stream.Collectors;
  * A swarm whose managers report that they have no leader.
  *
  * @param responding the hosts that respond and consider themselves managers
+ * @param moved those of them that the others cannot reach, because they no longer have their advertised address
  * @param unavailable the other hosts that are managers in the state, each with the reason it is unavailable
  */
-public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, String> unavailable) {
+public record LeaderlessSwarm(
+        SortedSet<Address> responding, SortedSet<Address> moved, SortedMap<Address, String> unavailable) {
     public LeaderlessSwarm {
         responding = Collections.unmodifiableSortedSet(new TreeSet<>(responding));
+        moved = Collections.unmodifiableSortedSet(new TreeSet<>(moved));
         unavailable = Collections.unmodifiableSortedMap(new TreeMap<>(unavailable));
     }
 
@@ -34,7 +37,7 @@ public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, 
 
     /** Returns whether too few managers respond for a quorum, so that waiting will not produce a leader. */
     public boolean hasLostQuorum() {
-        return responding.size() < quorumSize();
+        return responding.size() - moved.size() < quorumSize();
     }
 
     /** Describes the problem, starting in lowercase and without a final period. */
@@ -44,6 +47,10 @@ public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, 
             return "the swarm currently has no leader, although " + responding.size() + " of its " + managerCount()
                     + " managers respond (" + respondingNames
                     + ")";
+        }
+        if (responding.size() >= quorumSize()) {
+            return "the swarm has lost quorum: the managers cannot reach each other, because the address of "
+                    + names(moved) + " has changed";
         }
         return "the swarm has lost quorum: only " + responding.size() + " of its " + managerCount() + " managers"
                 + (responding.size() == 1 ? " responds (" : " respond (") + respondingNames + "), but " + quorumSize()
@@ -56,7 +63,10 @@ public record LeaderlessSwarm(SortedSet<Address> responding, SortedMap<Address, 
         return hasLostQuorum()
                 ? List.of(
                         NextStep.manual(
-                                "Bring another manager back online. Continue only if the others are permanently lost."),
+                                moved.isEmpty()
+                                        ? "Bring another manager back online. Continue only if the others are permanently lost."
+                                        : "Give " + names(moved)
+                                                + " the previous address again. Continue only if you cannot."),
                         NextStep.skep("swarm", "recover"))
                 : List.of(NextStep.manual(
                         "Wait, because an election may be in progress. If the problem persists, check that the managers"

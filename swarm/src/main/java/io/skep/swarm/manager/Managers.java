@@ -6,6 +6,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineApi;
@@ -156,6 +157,8 @@ public final class Managers {
     public static SearchResult find(ReadContext context) throws InterruptedException {
         List<String> failures = new ArrayList<>();
         boolean anyLocked = false;
+        TreeMap<Address, String> brokenDataRoots = new TreeMap<>();
+        TreeSet<Address> movedHosts = new TreeSet<>();
         TreeSet<Address> leaderlessHosts = new TreeSet<>();
         TreeMap<Address, String> unavailable = new TreeMap<>();
         NavigableSet<Address> stored = storedManagers(context);
@@ -179,7 +182,13 @@ public final class Managers {
                         .filter(successor -> !hosts.contains(successor))
                         .forEach(hosts::add);
                 anyLocked |= isAuthoritative && membership.isLocked();
+                if (isAuthoritative && membership.isBroken()) {
+                    brokenDataRoots.put(host, DataRoot.of(engine));
+                }
                 if (isAuthoritative && membership.isLeaderless()) {
+                    if (MovedAddress.hasLostAddress(context, host, membership, Entries.NONE)) {
+                        movedHosts.add(host);
+                    }
                     leaderlessHosts.add(host);
                 } else if (isAuthoritative) {
                     unavailable.put(host, reason.get());
@@ -198,11 +207,17 @@ public final class Managers {
             }
         }
         if (!leaderlessHosts.isEmpty()) {
-            LeaderlessSwarm leaderlessSwarm = new LeaderlessSwarm(leaderlessHosts, unavailable);
+            LeaderlessSwarm leaderlessSwarm = new LeaderlessSwarm(leaderlessHosts, movedHosts, unavailable);
             return new SearchResult.Unavailable(
                     leaderlessSwarm.describe(),
                     Optional.of(leaderlessSwarm),
                     anyLocked ? Autolock.UNLOCK_STEPS : leaderlessSwarm.nextSteps());
+        }
+        if (!failures.isEmpty() && failures.size() == brokenDataRoots.size()) {
+            return new SearchResult.Unavailable(
+                    "no manager can start swarm mode: " + String.join("; ", failures),
+                    Optional.empty(),
+                    SwarmDirectory.stepsAfterDamage(brokenDataRoots));
         }
         return failures.isEmpty()
                 ? new SearchResult.NoSwarm()

@@ -86,7 +86,7 @@ public record Membership(
      * running on it.
      */
     public boolean isJoinIncomplete() {
-        return nodeId.isEmpty() && (state.equals(PENDING) || state.equals("error"));
+        return nodeId.isEmpty() && (state.equals(PENDING) || isBroken());
     }
 
     /** Returns whether the engine restarted in an autolocked swarm and is waiting for the unlock key. */
@@ -110,6 +110,11 @@ public record Membership(
     /** Returns whether the engine is a manager that has a leader and knows of no other manager. */
     public boolean isOnlyManager() {
         return isManager && !isLeaderless() && managers.size() <= 1;
+    }
+
+    /** Returns whether swarm mode failed to start, for example because the Raft log is damaged. */
+    public boolean isBroken() {
+        return state.equals("error");
     }
 
     public boolean isActive() {

@@ -1,8 +1,12 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Keeps an engine's {@code swarm} directory from being erased. A manager's directory may be the only copy of its swarm,
@@ -30,9 +34,25 @@ public final class SwarmDirectory {
                 .withTimeout(Duration.ofMinutes(10));
     }
 
-    /** Returns the shell command with which the user takes a host out of its swarm and keeps that swarm's data. */
-    public static String setAsideCommand(String dataRoot) {
-        return "systemctl stop docker.socket docker && mv " + Command.quoteAll(List.of(dataRoot + "/swarm")) + " "
-                + Command.quoteAll(List.of(copyPath(dataRoot, ""))) + "$(date +%s) && systemctl start docker";
+    /** Returns the step with which the user takes a host out of its swarm and keeps that swarm's data. */
+    static NextStep setAside(Address host, String dataRoot) {
+        return new NextStep.RunOnHost(
+                host.label(),
+                "systemctl stop docker.socket docker && "
+                        + Command.quoteAll(List.of("mv", dataRoot + "/swarm", copyPath(dataRoot, "")))
+                        + "$(date +%s) && systemctl start docker");
+    }
+
+    /** Returns the steps for a swarm whose remaining managers all fail to start, given their hosts' data roots. */
+    static List<NextStep> stepsAfterDamage(SortedMap<Address, String> dataRoots) {
+        List<NextStep> steps = new ArrayList<>();
+        steps.add(NextStep.manual(
+                "If the error has a cause that you can fix, such as a full disk, fix it and restart the engine."
+                        + " If the Raft log is damaged, run `skep swarm restore FILE -host="
+                        + dataRoots.firstKey().label()
+                        + "`. Continue only without a backup, to set the log aside and start a new, empty swarm."));
+        dataRoots.forEach((host, dataRoot) -> steps.add(setAside(host, dataRoot)));
+        steps.add(NextStep.skep("apply"));
+        return steps;
     }
 }

@@ -254,9 +254,9 @@ final class NodeRefresher {
     private static Observed observeForeign(ReadContext context, Address node, Membership membership)
             throws RemoteException, InterruptedException {
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
-        return new Observed.Foreign(node.label() + " is in a swarm that skep did not create ("
-                + membership.state() + detail
-                + "). " + ForeignSwarm.advice(context, node, membership));
+        return new Observed.Foreign(
+                node.label() + " is in a swarm that skep did not create (" + membership.state() + detail + ")",
+                ForeignSwarm.nextSteps(context, node, membership));
     }
 
     private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {

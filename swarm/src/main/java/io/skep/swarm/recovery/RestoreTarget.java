@@ -46,30 +46,28 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
             throw new UserError("The swarm is still running: manager "
                     + manager.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
         }
-        Optional<String> refusal =
-                unpacked ? Optional.empty() : refusal(context, host, Optional.of(backup.clusterId()));
-        if (refusal.isPresent()) {
-            throw new UserError(refusal.get() + ".");
+        if (!unpacked) {
+            requireRestorable(context, host, Optional.of(backup.clusterId()));
         }
         return new RestoreTarget(host, dataRoot, unpacked);
     }
 
     /**
-     * Returns why a backup cannot be restored on the host, without a final period. A member of the lost swarm is accepted,
-     * whatever its condition, because the restore keeps its directory.
+     * Fails if the host is a working manager or belongs to another swarm. Any other member of the lost swarm is accepted,
+     * because the restore keeps its directory.
      */
-    static Optional<String> refusal(ReadContext context, Address host, Optional<String> clusterId)
+    static void requireRestorable(ReadContext context, Address host, Optional<String> clusterId)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.of(HostEngines.reader(context, host));
         Optional<String> hostClusterId =
                 NodeIdentity.of(context, host, membership).map(NodeIdentity::clusterId);
         boolean accepted = hostClusterId.isPresent()
-                ? hostClusterId.equals(clusterId)
+                ? hostClusterId.equals(clusterId) && membership.clusterId().isEmpty()
                 : membership.isInactive() || membership.isJoinIncomplete();
-        return accepted
-                ? Optional.empty()
-                : Optional.of(host.label()
-                        + " is in another swarm than the one that was backed up, so choose another host if you can. "
-                        + ForeignSwarm.advice(context, host, membership));
+        if (!accepted) {
+            throw new UserError(
+                    host.label() + " is in a swarm that the backup would replace. Choose another host if you can.",
+                    ForeignSwarm.nextSteps(context, host, membership));
+        }
     }
 }

@@ -12,7 +12,6 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
-import java.util.Optional;
 
 /**
  * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. The previous directory is kept next to it. Fails if the host is in another swarm.
@@ -43,12 +42,8 @@ public record UnpackRaft(
         EngineReader engine = HostEngines.reader(context, host);
         String dataRoot = DataRoot.of(engine);
         Connection connection = context.connect(host);
-        Optional<String> refusal =
-                connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()
-                        ? Optional.empty()
-                        : RestoreTarget.refusal(context, host, Cluster.id(context));
-        if (refusal.isPresent()) {
-            throw new RemoteException(refusal.get(), false);
+        if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()) {
+            RestoreTarget.requireRestorable(context, host, Cluster.id(context));
         }
         CommandResult result = connection.runDetached(
                 context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);

@@ -23,6 +23,14 @@ public final class ForbidSwarmReplacement implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        if (context.change(Cluster.ADDRESS) instanceof Change.Create create
+                && !create.resumed()
+                && context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable) {
+            return List.of(Diagnostic.warning(
+                            "A new, empty swarm replaces the existing one",
+                            "No manager responds, and this plan replaces the host of the only manager. Secrets, configs and services that the topology cannot recreate are lost.")
+                    .withHint("To keep them, bring the manager back or restore a backup with `skep swarm restore`."));
+        }
         if (!(context.change(Cluster.ADDRESS) instanceof Change.Replace replace)) {
             return findRejoiningOnlyManager(context).map(ForbidSwarmReplacement::cannotRejoinError).stream()
                     .toList();

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -173,7 +174,11 @@ class SwarmTypeTest {
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("a is already in a swarm")
                 .hasMessageContaining("topology \"theirs\"")
-                .hasMessageContaining("docker swarm leave --force");
+                .satisfies(failure -> assertThat(NextStep.of(failure))
+                        .last()
+                        .asString()
+                        .contains("mv /var/lib/docker/swarm ")
+                        .doesNotContain("leave"));
     }
 
     @Test

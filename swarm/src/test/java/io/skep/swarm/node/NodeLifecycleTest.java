@@ -7,6 +7,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -290,7 +291,11 @@ class NodeLifecycleTest {
                         Observed.Foreign.class,
                         foreign -> assertThat(foreign.reason()).contains("b is in a swarm that skep did not create"));
         assertThatThrownBy(() -> fleet.context.run(fleet.joinSteps(B, "worker")))
-                .hasMessageContaining("docker swarm leave --force");
+                .satisfies(failure -> assertThat(NextStep.of(failure))
+                        .last()
+                        .asString()
+                        .contains("mv /var/lib/docker/swarm ")
+                        .doesNotContain("leave"));
         assertThat(fleet.engine("b").writes()).hasSize(before);
     }
 

@@ -88,6 +88,6 @@ class RaftPositionTest {
         fleet.engine("a").answers(RaftCommands.readLastVote(), new CommandResult(0, logOfA, ""));
         fleet.engine("b").answers(RaftCommands.readLastVote(), new CommandResult(0, logOfB, ""));
         return SurvivingManagers.compare(
-                fleet.context, new LeaderlessSwarm(new TreeSet<>(List.of(A, B)), new TreeMap<>()));
+                fleet.context, new LeaderlessSwarm(new TreeSet<>(List.of(A, B)), new TreeSet<>(), new TreeMap<>()));
     }
 }

@@ -80,8 +80,8 @@ class RecoveryTest {
 
     @Test
     void does_not_report_a_lost_quorum_during_a_leader_election() {
-        LeaderlessSwarm electing =
-                new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
+        LeaderlessSwarm electing = new LeaderlessSwarm(
+                new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeSet<>(), new TreeMap<>());
 
         assertThat(electing.hasLostQuorum()).isFalse();
         assertThat(electing.describe()).contains("currently has no leader");

@@ -17,7 +17,8 @@ record InstanceReconciler(Ec2Region region, HostTag tag, Site site) {
         Ec2KeyPair keyPair = Ec2KeyPair.of(site);
         if (!keyPair.exists()) {
             throw new UserError("The SSH key " + keyPair.file() + " for host " + tag.name() + " is not on this machine."
-                    + " Copy it from the machine that created the host, or replace the host with `skep apply -replace="
+                    + " Copy it from the machine that created the host."
+                    + " If it is lost and the host holds nothing that you need, erase and recreate the host with `skep apply -replace="
                     + tag.address() + "`.");
         }
         if (settings.texts("security_groups").isEmpty()) {

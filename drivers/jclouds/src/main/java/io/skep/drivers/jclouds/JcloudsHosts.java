@@ -69,7 +69,8 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
         if (!loginKey(site).exists()) {
             throw new UserError("The SSH key for host " + tag.name() + " is missing from "
                     + loginKey(site).file()
-                    + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with"
+                    + ". A machine accepts a new key only when it is created. Restore the file."
+                    + " If it is lost and the host holds nothing that you need, erase and recreate the host with"
                     + " `skep apply -replace='" + tag.address() + "'`.");
         }
         if (node.state() == CloudNode.NodeStatus.STOPPED) {
@@ -79,7 +80,8 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
         if (settled.state() == CloudNode.NodeStatus.FAILED) {
             throw new RemoteException(
                     "Machine " + settled.id() + " of host " + tag.name()
-                            + " has failed. Inspect it in the cloud's console, or replace it with `skep apply -replace='"
+                            + " has failed. Inspect it in the cloud's console. If it holds nothing that you need, erase and"
+                            + " recreate it with `skep apply -replace='"
                             + tag.address() + "'`.",
                     false);
         }

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 final class ChangePlanner {
     private static final NextStep FIX_FOREIGN = NextStep.manual(
             "If skep created it and the state was lost, `skep orphans` lists such hosts and `skep recover` restores"
-                    + " the state. Otherwise, rename it in the topology or remove the existing one.");
+                    + " the state. Otherwise, manage it with `skep import` or `skep adopt`, or rename it in the topology.");
     private static final NextStep FIX_CONNECTION =
             NextStep.manual("Fix the connection. If a host is lost for good, remove it from the topology.");
 

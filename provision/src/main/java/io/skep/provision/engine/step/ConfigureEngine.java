@@ -15,6 +15,7 @@ import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
+import io.skep.provision.engine.daemon.SwarmStateFiles;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
@@ -69,6 +70,9 @@ public record ConfigureEngine(
                 && status.isOperational()
                 && host.checkRunning(status, desired).isEmpty()) {
             return host.outputs(desired, status);
+        }
+        if (status.daemon().isEmpty()) {
+            SwarmStateFiles.check(host, before);
         }
         checkNoDataLoss(host.name(), status, before, after);
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);

@@ -168,7 +168,8 @@ public final class HostKeyCheck implements HostKeyVerifier {
             }
             case HostTrust.PublicKey _, HostTrust.EitherKey _ ->
                 "correct host_key in the topology. If the state was recovered, see docs/guides/state.md#host-keys-after-a-recovery."
-                        + " Otherwise, skep generated the key with the host; run: skep apply -replace=host." + host;
+                        + " Otherwise, skep generated the key with the host. If the host holds nothing that you need,"
+                        + " erase and recreate it: skep apply -replace=host." + host;
             case HostTrust.Fingerprint _ -> "update host_fingerprint in the topology";
         };
     }

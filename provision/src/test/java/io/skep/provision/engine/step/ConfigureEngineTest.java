@@ -3,6 +3,7 @@ package io.skep.provision.engine.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -217,5 +218,18 @@ class ConfigureEngineTest {
 
     private FakeHostContext newContext() {
         return new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+    }
+
+    @Test
+    void names_the_damaged_swarm_files_of_an_engine_that_does_not_start() {
+        engine.stopped().failsToStart("level=fatal msg=\"unexpected end of JSON input\"");
+        engine.host.file("/var/lib/docker/swarm/docker-state.json", "");
+        engine.host.file("/var/lib/docker/swarm/state.json", "[{\"addr\":\"10.0.0.1:2377\"}]");
+
+        assertThatThrownBy(() -> configure(Entries.NONE))
+                .hasMessageEndingWith("damaged: /var/lib/docker/swarm/docker-state.json")
+                .satisfies(failure ->
+                        assertThat(NextStep.of(failure)).first().asString().contains("mv /var/lib/docker/swarm "));
+        assertThat(engine.host.changes()).isEmpty();
     }
 }

@@ -130,10 +130,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
         }
         String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
-        throw new RemoteException(
-                engine.host() + ": " + problem + " (" + membership.state() + detail + "). "
-                        + ForeignSwarm.advice(context, address, membership),
-                false);
+        throw new RemoteException(engine.host() + ": " + problem + " (" + membership.state() + detail + ")", false)
+                .advising(ForeignSwarm.nextSteps(context, address, membership));
     }
 
     /** A manager whose Raft log is damaged reports the same state as a host whose join failed. */

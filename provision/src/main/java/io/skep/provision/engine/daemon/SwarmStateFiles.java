@@ -1,0 +1,71 @@
+package io.skep.provision.engine.daemon;
+
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.JsonValues;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Explains an engine that does not start because the small files that describe its swarm membership are empty or
+ * garbled, as after a power cut. The Raft log and the certificates next to them are usually intact.
+ */
+public final class SwarmStateFiles {
+
+    private static final String START_SETTINGS = "docker-state.json";
+    private static final String KNOWN_MANAGERS = "state.json";
+
+    private SwarmStateFiles() {}
+
+    /** Throws an error that names the damaged files and how to repair them, if there are any. */
+    public static void check(EngineHost host, EngineFiles files) throws RemoteException, InterruptedException {
+        String directory = files.daemonJson().path("data-root").asString("/var/lib/docker") + "/swarm";
+        List<String> damaged = new ArrayList<>();
+        for (String name : List.of(START_SETTINGS, KNOWN_MANAGERS)) {
+            host.connection()
+                    .download(directory + "/" + name)
+                    .map(content -> new String(content, StandardCharsets.UTF_8))
+                    .filter(text ->
+                            JsonValues.parseObject("{\"content\":" + text + "}").isEmpty())
+                    .ifPresent(_ -> damaged.add(directory + "/" + name));
+        }
+        if (!damaged.isEmpty()) {
+            throw new UserError(
+                    host.name() + ": Docker Engine does not start, because these files are empty or damaged: "
+                            + String.join(", ", damaged),
+                    new NextStep.RunOnHost(
+                            host.engine().label(),
+                            "systemctl stop docker.socket docker && " + repair(host, directory, damaged)
+                                    + " && systemctl reset-failed docker && systemctl start docker"),
+                    NextStep.skep("apply"));
+        }
+    }
+
+    /** A manager keeps its Raft log, which may be the only one. Any other node starts outside the swarm and rejoins. */
+    private static String repair(EngineHost host, String directory, List<String> damaged) {
+        Entries node = host.context().outputs(host.engine().as("node"));
+        Optional<String> managerAddress =
+                Values.textOf(node, "role").filter("manager"::equals).flatMap(_ -> Values.textOf(node, "address"));
+        if (managerAddress.isEmpty()) {
+            return Command.quoteAll(List.of("mv", directory, directory + "-before-")) + "$(date +%s)";
+        }
+        String address = managerAddress.get();
+        String settings = JsonValues.empty()
+                .put("LocalAddr", address)
+                .put("ListenAddr", "0.0.0.0:2377")
+                .put("AdvertiseAddr", (address.contains(":") ? "[" + address + "]" : address) + ":2377")
+                .toString();
+        return damaged.stream()
+                .map(path -> path.endsWith(START_SETTINGS)
+                        ? Command.quoteAll(List.of("echo", settings)) + " > " + Command.quoteAll(List.of(path))
+                        : Command.quoteAll(List.of("rm", path)))
+                .collect(Collectors.joining(" && "));
+    }
+}
