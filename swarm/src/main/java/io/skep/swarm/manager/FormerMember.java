@@ -74,7 +74,7 @@ public final class FormerMember {
                             false)
                     .advising(NextStep.manual("Fix the cause, such as a full disk."));
         }
-        context.progress("Saved the previous Raft log of " + node.label() + " as " + path
+        context.progress("warning: the previous Raft log of " + node.label() + " is kept as " + path
                 + ". It contains the swarm's keys, so delete it when you no longer need it");
     }
 }

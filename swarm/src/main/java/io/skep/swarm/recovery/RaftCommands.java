@@ -34,6 +34,13 @@ final class RaftCommands {
             """;
 
     private static final String UNPACK_SCRIPT = REQUIRE_SYSTEMD + """
+            hold() {
+              [ -w "$1" ] || return 0
+              mount --bind "$1" "$1" && mount --make-private "$1" && mount -o remount,bind,ro "$1" || return 1
+              for existing in "$1"/*/; do
+                [ ! -d "$existing" ] || { mount --bind "$existing" "$existing" && mount -o remount,bind,rw "$existing"; }
+              done
+            }
             place() {
               echo "$3  $2" | sha256sum --check --status || { echo "the archive arrived damaged" >&2; return 1; }
               rm -rf "$1/skep-restore.part" && mkdir --mode=0700 "$1/skep-restore.part" &&
@@ -42,9 +49,9 @@ final class RaftCommands {
                 touch "$1/skep-restore.part/swarm/skep-restored-$3" &&
                 systemctl stop docker.socket docker.service || return 1
               if [ -e "$1/swarm" ]; then mv "$1/swarm" "$4" || return 1; fi
-              chattr +i "$1/containers" ||
-                    echo "warning: cannot hold back containers, so a pinned task may start before the labels are set"
-                mv "$1/skep-restore.part/swarm" "$1/swarm"
+              hold "$1/containers" ||
+                echo "warning: cannot hold back containers, so a pinned task may start before the labels are set"
+              mv "$1/skep-restore.part/swarm" "$1/swarm"
             }
             [ -e "$1/swarm/skep-restored-$3" ] || place "$@"
             placed=$?
@@ -90,7 +97,7 @@ final class RaftCommands {
 
     /**
      * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the engine. The engine would run the tasks of the manager that was backed up at once, so its
-     * {@code containers} directory is immutable until {@link #allowContainers}.
+     * {@code containers} directory is mounted read-only until {@link #allowContainers} or a reboot. Existing containers stay writable.
      */
     static Command unpack(String dataRoot, String sha256, String timestamp) {
         return scriptCommand(
@@ -103,8 +110,7 @@ final class RaftCommands {
 
     /** Returns a command that lets the engine create containers again after {@link #unpack}. */
     static Command allowContainers(String dataRoot) {
-        return scriptCommand(
-                "! lsattr -d \"$1\" 2> /dev/null | grep -q '^[^ ]*i' || chattr -i \"$1\"", dataRoot + "/containers");
+        return scriptCommand("[ ! -d \"$1\" ] || [ -w \"$1\" ] || umount -l \"$1\"", dataRoot + "/containers");
     }
 
     /** Returns a command that removes the backup archive from the host. */

@@ -51,7 +51,7 @@ public record ResetRestoredNode(Address address, Entries spec) implements Step {
         CommandResult result = context.connect(target()).run(RaftCommands.allowContainers(dataRoot));
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    address.label() + " cannot create containers until `chattr -i " + dataRoot
+                    address.label() + " cannot create containers until `umount -l " + dataRoot
                             + "/containers` succeeds on it: " + CommandError.summarize(result),
                     false);
         }

@@ -61,7 +61,7 @@ class MovedManagersTest {
 
         Change.Create join = new Change.Create(B, Fleet.spec("worker"), false);
         fleet.context.run(
-                fleet.node.planSteps(join, plan.withDesired(B, join.after()).withChange(join)));
+                fleet.node.createSteps(join, plan.withDesired(B, join.after()).withChange(join)));
 
         assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(fleet.engine("a").member().nodeId()).isEqualTo(id);
@@ -80,7 +80,7 @@ class MovedManagersTest {
 
         assertThat(differences).extracting(Difference::path).containsExactly("former_address");
 
-        fleet.context.run(fleet.node.planSteps(new Change.Update(A, before, Fleet.spec("manager"), differences), plan));
+        fleet.context.run(fleet.node.updateSteps(new Change.Update(A, before, Fleet.spec("manager"), differences), plan));
 
         assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(fleet.engine("b").commands()).anyMatch(line -> line.contains("-D OUTPUT -p tcp -d 10.0.0.10"));

@@ -138,6 +138,23 @@ class RaftCommandsTest {
     }
 
     @Test
+    void makes_the_containers_directory_read_only_before_the_restored_engine_starts() throws Exception {
+        stubCommand("mount", "echo mount \"$@\" >> " + root + "/told\n");
+        Files.createDirectories(root.resolve("containers/old"));
+        run(RaftCommands.pack(root.toString()));
+        Path archive = Files.move(root.resolve("skep-backup.tar.gz"), root.resolve("skep-restore.tar.gz"));
+
+        assertThat(run(RaftCommands.unpack(root.toString(), Sha256.hex(Files.readAllBytes(archive)), "now")))
+                .isZero();
+
+        assertThat(systemctlCalls())
+                .containsSubsequence(
+                        "mount -o remount,bind,ro " + root + "/containers",
+                        "mount -o remount,bind,rw " + root + "/containers/old/",
+                        "start docker.service");
+    }
+
+    @Test
     void does_not_unpack_a_damaged_archive() throws Exception {
         Files.writeString(root.resolve("skep-restore.tar.gz"), "half of i");
 
