@@ -120,9 +120,10 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
                     "The SSH key for host " + tag.name() + " is missing from "
                             + loginKey(site).file()
                             + ", and a Droplet's key can only be set at creation.",
-                    NextStep.manual("Restore the file. If it is lost and the host holds nothing that you need, erase and"
- + " recreate the host with `skep apply -replace='" + tag.address()
-                            + "'`."));
+                    NextStep.manual(
+                            "Restore the file. If it is lost and the host holds nothing that you need, erase and"
+                                    + " recreate the host with `skep apply -replace='" + tag.address()
+                                    + "'`."));
         }
         if (DropletTags.of(tag).length() > DropletSettings.MAX_TAG_LENGTH) {
             throw new UserError("The tag that identifies host " + tag.name() + " would be longer than the "

@@ -131,9 +131,10 @@ public final class HetznerDriver implements Driver, PowerControl {
             throw new UserError(
                     "The SSH key for host " + tag.name() + " is missing from "
                             + loginKey(site).file() + ".",
-                    NextStep.manual("Restore the file. If it is lost and the host holds nothing that you need, erase and"
- + " recreate the host with `skep apply -replace='" + tag.address()
-                            + "'`."));
+                    NextStep.manual(
+                            "Restore the file. If it is lost and the host holds nothing that you need, erase and"
+                                    + " recreate the host with `skep apply -replace='" + tag.address()
+                                    + "'`."));
         }
         HetznerResources resources = new HetznerResources(client, tag);
         try {

@@ -111,9 +111,10 @@ final class OpenStackHosts {
                     "The SSH key for host " + tag.name() + " is missing from "
                             + loginKey(site).file()
                             + ", and a server's key can only be set at creation.",
-                    NextStep.manual("Restore the file. If it is lost and the host holds nothing that you need, erase and"
- + " recreate the host with `skep apply -replace='" + tag.address()
-                            + "'`."));
+                    NextStep.manual(
+                            "Restore the file. If it is lost and the host holds nothing that you need, erase and"
+                                    + " recreate the host with `skep apply -replace='" + tag.address()
+                                    + "'`."));
         }
         String portId = ensureNetworking(site, tag, request);
         String id = existing.isPresent()

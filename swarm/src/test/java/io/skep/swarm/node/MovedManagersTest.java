@@ -80,7 +80,8 @@ class MovedManagersTest {
 
         assertThat(differences).extracting(Difference::path).containsExactly("former_address");
 
-        fleet.context.run(fleet.node.updateSteps(new Change.Update(A, before, Fleet.spec("manager"), differences), plan));
+        fleet.context.run(
+                fleet.node.updateSteps(new Change.Update(A, before, Fleet.spec("manager"), differences), plan));
 
         assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(fleet.engine("b").commands()).anyMatch(line -> line.contains("-D OUTPUT -p tcp -d 10.0.0.10"));
