@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.log.DebugLog;
 import java.io.FileOutputStream;
@@ -21,8 +22,10 @@ final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
 
     private final PrintWriter out;
     private final boolean ownsFile;
+    private final Redactor redactor;
 
-    private DebugLogOutput(PrintWriter out, boolean ownsFile) {
+    private DebugLogOutput(PrintWriter out, boolean ownsFile, Redactor redactor) {
+        this.redactor = redactor;
         this.out = out;
         this.ownsFile = ownsFile;
     }
@@ -32,7 +35,7 @@ final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
      *
      * @throws UserError if the level is unknown or the file cannot be opened
      */
-    static Optional<DebugLogOutput> start(Map<String, String> environment, PrintWriter err) {
+    static Optional<DebugLogOutput> start(Map<String, String> environment, PrintWriter err, Redactor redactor) {
         String level = environment.getOrDefault("SKEP_LOG", "").strip();
         String path = environment.getOrDefault("SKEP_LOG_PATH", "");
         boolean enabled = switch (level.toLowerCase(Locale.ROOT)) {
@@ -44,8 +47,9 @@ final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
         if (!enabled) {
             return Optional.empty();
         }
-        DebugLogOutput output =
-                path.isBlank() ? new DebugLogOutput(err, false) : new DebugLogOutput(append(path), true);
+        DebugLogOutput output = path.isBlank()
+                ? new DebugLogOutput(err, false, redactor)
+                : new DebugLogOutput(append(path), true, redactor);
         DebugLog.setSink(output);
         return Optional.of(output);
     }
@@ -67,10 +71,16 @@ final class DebugLogOutput implements DebugLog.Sink, AutoCloseable {
 
     @Override
     public synchronized void write(DebugLog.Entry entry) {
-        String line = entry.start().truncatedTo(ChronoUnit.MILLIS) + " [DEBUG] " + entry.kind() + " " + entry.peer()
-                + " " + entry.elapsed().toMillis() + "ms " + entry.outcome() + ": " + entry.request();
+        String line =
+                entry.start().truncatedTo(ChronoUnit.MILLIS) + " [DEBUG] " + entry.kind() + " " + redact(entry.peer())
+                        + " " + entry.elapsed().toMillis() + "ms " + entry.outcome() + ": " + entry.request();
         out.println(line.replace("\n", "\\n").replaceAll("\\p{Cc}", " "));
         out.flush();
+    }
+
+    @Override
+    public String redact(String request) {
+        return redactor.redact(request);
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class Main {
     public static int run(List<String> args, CommandContext context) {
         Optional<DebugLogOutput> log;
         try {
-            log = DebugLogOutput.start(context.environment(), context.err());
+            log = DebugLogOutput.start(context.environment(), context.err(), context.redactor());
         } catch (UserError e) {
             context.err().println("Error: " + e.getMessage());
             return ExitCode.FAILED.number();

@@ -3,8 +3,10 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.log.DebugLog;
+import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Isolated, because the log belongs to the process. */
 @Isolated
 class DebugLogOutputTest {
+    private final Redactor redactor = new Redactor();
 
     @TempDir
     private Path directory;
@@ -58,7 +61,7 @@ class DebugLogOutputTest {
             })
     void redacts_secrets(String request) {
         try (DebugLogOutput _ = start(Map.of("SKEP_LOG", "debug")).orElseThrow()) {
-            DebugLog.hide("it's-a-canary");
+            redactor.register(Values.text("it's-a-canary"));
             DebugLog.start("ssh", "alpha", request).close();
         }
 
@@ -92,6 +95,6 @@ class DebugLogOutputTest {
     }
 
     private Optional<DebugLogOutput> start(Map<String, String> environment) {
-        return DebugLogOutput.start(environment, new PrintWriter(err));
+        return DebugLogOutput.start(environment, new PrintWriter(err), redactor);
     }
 }

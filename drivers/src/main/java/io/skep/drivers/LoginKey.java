@@ -1,15 +1,13 @@
 package io.skep.drivers;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -84,25 +82,8 @@ public final class LoginKey {
         Files.createDirectories(directory);
         SshKey key = SshKey.make("skep-" + driverName);
         // Write the private key last, so that its presence means that the pair is complete.
-        write(publicFile(), (key.publicLine() + "\n").getBytes(StandardCharsets.US_ASCII));
-        write(file(), key.privateFile());
-    }
-
-    private static void write(Path file, byte[] content) throws IOException {
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(temporary);
-        try {
-            Files.createFile(
-                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        } catch (UnsupportedOperationException e) {
-            createWithDefaultPermissions(temporary);
-        }
-        Files.write(temporary, content);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private static void createWithDefaultPermissions(Path file) throws FileAlreadyExistsException, IOException {
-        Files.createFile(file);
+        AtomicFile.write(publicFile(), (key.publicLine() + "\n").getBytes(StandardCharsets.US_ASCII));
+        AtomicFile.write(file(), key.privateFile());
     }
 
     /** Deletes the key pair, and its directory if that is then empty. */

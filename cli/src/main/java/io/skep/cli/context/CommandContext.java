@@ -3,8 +3,10 @@ package io.skep.cli.context;
 import io.skep.cli.components.Components;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.EscapingWriter;
+import io.skep.cli.terminal.RedactingWriter;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.runtime.Redactor;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
  * @param in the stream that answers to prompts are read from
  * @param terminal returns the output terminal, given whether {@code -no-color} was passed
  * @param components supplies the components that skep is assembled from
+ * @param redactor the secrets that this run has learned, which its writers leave out
  */
 public record CommandContext(
         InputStream in,
@@ -26,7 +29,20 @@ public record CommandContext(
         Map<String, String> environment,
         Function<Boolean, Terminal> terminal,
         Pace clock,
-        Supplier<Components> components) {
+        Supplier<Components> components,
+        Redactor redactor) {
+
+    /** Creates the context of a new run, which knows no secrets yet. */
+    public CommandContext(
+            InputStream in,
+            PrintWriter out,
+            PrintWriter err,
+            Map<String, String> environment,
+            Function<Boolean, Terminal> terminal,
+            Pace clock,
+            Supplier<Components> components) {
+        this(in, out, err, environment, terminal, clock, components, new Redactor());
+    }
 
     /** Returns the context of the current process. */
     public static CommandContext system(PrintWriter out, PrintWriter err) {
@@ -34,24 +50,29 @@ public record CommandContext(
                 System.in, out, err, System.getenv(), Terminal::detect, Pace.real(), Components::real);
     }
 
-    /** Returns a copy whose writers escape control characters. */
+    /** Returns a copy whose writers escape control characters and remove secrets. */
     public CommandContext withEscaping(boolean noColor) {
         BooleanSupplier colored = () -> terminal.apply(noColor).style() == AnsiStyle.COLORED;
-        return new CommandContext(
-                in,
-                new EscapingWriter(out, colored),
-                new EscapingWriter(err, colored),
-                environment,
-                terminal,
-                clock,
-                components);
+        return withWriters(
+                new EscapingWriter(new RedactingWriter(out, redactor), colored),
+                new EscapingWriter(new RedactingWriter(err, redactor), colored));
+    }
+
+    /** Returns a copy whose writers keep secrets, for a command whose purpose is to hand over data. */
+    public CommandContext withoutRedaction() {
+        return withWriters(EscapingWriter.unredacted(out), EscapingWriter.unredacted(err));
+    }
+
+    private CommandContext withWriters(PrintWriter newOut, PrintWriter newErr) {
+        return new CommandContext(in, newOut, newErr, environment, terminal, clock, components, redactor);
     }
 
     /**
      * Returns the standard output writer for data, such as a file's content. Control characters are written unchanged
-     * to a pipe or a file, and escaped on a terminal.
+     * to a pipe or a file, and escaped on a terminal. Secrets are not removed.
      */
     public PrintWriter dataOut() {
-        return terminal.apply(false).interactiveOutput() ? out : EscapingWriter.unescaped(out);
+        PrintWriter unredacted = EscapingWriter.unredacted(out);
+        return terminal.apply(false).interactiveOutput() ? unredacted : EscapingWriter.unescaped(unredacted);
     }
 }

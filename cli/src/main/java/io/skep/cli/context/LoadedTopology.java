@@ -67,6 +67,7 @@ public record LoadedTopology(
         Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
                 .map(components::withDerivedConfiguration);
+        new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), topology);
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
@@ -99,14 +100,17 @@ public record LoadedTopology(
             Components components,
             VariableOptions variables,
             Consumer<List<Diagnostic>> onWarnings) {
-        if (plan.sources().values().stream().noneMatch(text -> text.contains("sensitive"))) {
-            return new TopologyValueResolver(skep.directory(), skep.environment(), TreeMap::new);
+        SortedMap<String, Value> secrets = new TreeMap<>();
+        if (plan.sources().values().stream().anyMatch(text -> text.contains("sensitive"))) {
+            Diagnostics problems = new Diagnostics();
+            secrets.putAll(readSensitiveVariables(
+                    skep, components, plan.sources(), plan.variables(), variables.inputs(skep.directory()), problems));
+            onWarnings.accept(
+                    problems.list().stream().map(Diagnostic::asWarning).toList());
         }
-        Diagnostics problems = new Diagnostics();
-        SortedMap<String, Value> secrets = readSensitiveVariables(
-                skep, components, plan.sources(), plan.variables(), variables.inputs(skep.directory()), problems);
-        onWarnings.accept(problems.list().stream().map(Diagnostic::asWarning).toList());
-        return new TopologyValueResolver(skep.directory(), skep.environment(), () -> secrets);
+        ValueResolver resolver = new TopologyValueResolver(skep.directory(), skep.environment(), () -> secrets);
+        new TopologySecrets(skep.context()).learn(plan, secrets.values(), resolver);
+        return resolver;
     }
 
     /**
@@ -136,18 +140,6 @@ public record LoadedTopology(
         StringJoiner list = new StringJoiner(", ", "It has ", ".");
         counts.forEach((kind, count) -> list.add(count + " " + kind + (count == 1 ? "" : "s")));
         return list.toString();
-    }
-
-    /** Returns the values of the sensitive variables of a topology that was read without errors. */
-    public static SortedMap<String, Value> sensitiveVariables(
-            SkepCommand skep, Components components, Topology topology, VariableOptions variables) {
-        return readSensitiveVariables(
-                skep,
-                components,
-                topology.sources(),
-                topology.variables(),
-                variables.inputs(skep.directory()),
-                new Diagnostics());
     }
 
     private static ValueResolver resolver(

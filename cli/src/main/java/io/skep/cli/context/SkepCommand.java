@@ -92,7 +92,8 @@ public final class SkepCommand {
                         environment,
                         outputs.terminal(),
                         context.clock(),
-                        context.components()));
+                        context.components(),
+                        context.redactor()));
         skep.spec = spec;
         skep.invocationPrefix = Workspace.VARIABLE + "=" + name + " ";
         return skep;

@@ -142,6 +142,8 @@ public final class ApplyWorkflow {
         List<String> started = new ArrayList<>(result.completed());
         result.failed().forEach(failure -> started.add(failure.stepId()));
         session.reporter().diagnostics(NewUnlockKey.afterApply(plan, started), TopologySources.of(plan));
+        session.reporter()
+                .diagnostics(EarlierCopies.find(session, plan, resolver, result.state()), TopologySources.of(plan));
         if (result.isComplete()) {
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());

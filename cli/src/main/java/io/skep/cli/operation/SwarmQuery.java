@@ -2,6 +2,7 @@ package io.skep.cli.operation;
 
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.StoredSecrets;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.state.State;
@@ -26,7 +27,16 @@ public final class SwarmQuery {
 
     /** Runs the query and returns the exit code. */
     public static int run(SessionOptions options, QueryAction query) throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> {
+        return run(options, false, query);
+    }
+
+    /** Like {@link #run}, for a query that shows what the swarm stores, which may include sensitive values. */
+    public static int show(SessionOptions options, QueryAction query) throws Exception {
+        return run(options, true, query);
+    }
+
+    private static int run(SessionOptions options, boolean showsSwarm, QueryAction query) throws Exception {
+        return options.run(session -> session.withTopology((topology, loaded) -> {
             Optional<State> state =
                     session.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {
@@ -34,12 +44,14 @@ public final class SwarmQuery {
                         + session.skep().invocation() + " apply` to create them.");
             }
             try {
-                return query.run(
-                        session,
-                        HostAccess.of(
-                                session.operationContext(
-                                        loaded.resolver(), session.reporter().display()),
-                                state.get()));
+                HostAccess access = HostAccess.of(
+                        session.operationContext(
+                                loaded.resolver(), session.reporter().display()),
+                        state.get());
+                if (showsSwarm) {
+                    StoredSecrets.learn(access, state.get(), topology);
+                }
+                return query.run(session, access);
             } catch (RemoteException e) {
                 throw new UserError(toSentence(String.valueOf(e.getMessage())), e);
             }

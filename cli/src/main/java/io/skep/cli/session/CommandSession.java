@@ -206,11 +206,6 @@ public final class CommandSession implements AutoCloseable {
         return loaded;
     }
 
-    /** Returns the values of a topology's sensitive variables. */
-    public SortedMap<String, Value> sensitiveVariables(Topology topology) {
-        return LoadedTopology.sensitiveVariables(skep, components, topology, options.variables());
-    }
-
     /**
      * Turns this into a session that keeps reading, from several threads. It stays in its workspace, shares one
      * connection to the backend and shows no progress.
@@ -324,7 +319,8 @@ public final class CommandSession implements AutoCloseable {
                 skep.context().clock(),
                 () -> UUID.randomUUID().toString(),
                 options.parallelism(),
-                options.lock().timeout());
+                options.lock().timeout(),
+                skep.context().redactor());
     }
 
     /** Runs an action under one state lock, which the operations that it starts then share. */

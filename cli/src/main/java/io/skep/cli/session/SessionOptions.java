@@ -55,7 +55,8 @@ public final class SessionOptions {
                 context.environment(),
                 _ -> Terminal.NONE,
                 context.clock(),
-                context.components());
+                context.components(),
+                context.redactor());
         return CommandSession.run(skep(), redirected, planning, output, action);
     }
 

@@ -79,7 +79,8 @@ final class WorkspaceRuns {
                             context.environment(),
                             _ -> Terminal.NONE,
                             context.clock(),
-                            context.components()));
+                            context.components(),
+                            context.redactor()));
         }
     }
 

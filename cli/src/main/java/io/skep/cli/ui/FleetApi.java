@@ -31,7 +31,7 @@ public final class FleetApi {
                 .addModule(new SimpleModule().addSerializer(String.class, new ValueSerializer<>() {
                     @Override
                     public void serialize(String text, JsonGenerator generator, SerializationContext context) {
-                        generator.writeString(watcher.secrets().redact(text));
+                        generator.writeString(skep.context().redactor().redact(text));
                     }
                 }))
                 .build();

@@ -2,9 +2,6 @@ package io.skep.plans.log;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,18 +23,16 @@ public final class DebugLog {
     /** Receives the entries, possibly from several threads at once. */
     public interface Sink {
         void write(Entry entry);
+
+        /** Returns a request without the secrets that the run knows. */
+        default String redact(String request) {
+            return request;
+        }
     }
 
     /** Sends all later entries to a sink, or stops logging if it is null. */
     public static void setSink(@Nullable Sink newSink) {
         sink = newSink;
-    }
-
-    /** Makes sure that a secret never appears in the log. */
-    public static void hide(String secret) {
-        if (sink != null) {
-            Secrets.REVEALED.add(secret);
-        }
     }
 
     /**
@@ -76,8 +71,13 @@ public final class DebugLog {
         public void close() {
             if (sink != null) {
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-                sink.write(
-                        new Entry(Instant.now().minus(elapsed), elapsed, kind, peer, Secrets.redact(request), outcome));
+                sink.write(new Entry(
+                        Instant.now().minus(elapsed),
+                        elapsed,
+                        kind,
+                        peer,
+                        Secrets.redact(sink.redact(request)),
+                        outcome));
             }
         }
     }
@@ -85,22 +85,13 @@ public final class DebugLog {
     /** Loaded only if the log is enabled. */
     private static final class Secrets {
 
-        /** Longest first, so that a secret that contains another is replaced as a whole. */
-        static final Set<String> REVEALED = new ConcurrentSkipListSet<>(
-                Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
-
-        /** Swarm tokens and keys, the user information of a URL, and the value of anything named like a secret. */
-        static final Pattern RECOGNIZABLE = Pattern.compile("SWM(?:TKN|KEY)-[\\w+/=-]+|(?<=://)[^/@\\s]+(?=@)"
+        /** The user information of a URL, and the value of anything named like a secret. */
+        static final Pattern RECOGNIZABLE = Pattern.compile("(?<=://)[^/@\\s]+(?=@)"
                 + "|(?<=(?i:token|password|secret|signature|credential|apikey|api_key|access_key)=)[^&\\s'\"]+");
 
         static String redact(String text) {
-            String redacted = text;
-            for (String secret : REVEALED) {
-                // In a command line, a secret's single quotes are escaped.
-                redacted = redacted.replace(secret, PLACEHOLDER).replace(secret.replace("'", "'\\''"), PLACEHOLDER);
-            }
             return RECOGNIZABLE
-                    .matcher(redacted.replace(PLACEHOLDER, "\0"))
+                    .matcher(text.replace(PLACEHOLDER, "\0"))
                     .replaceAll("\0")
                     .replace("\0", PLACEHOLDER);
         }

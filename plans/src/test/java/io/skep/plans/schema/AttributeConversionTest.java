@@ -163,7 +163,10 @@ class AttributeConversionTest {
         Secret secret = new Secret(Values.text("5"), SOURCE);
 
         assertThat(convert(unknown, new Type.Number(true))).isEqualTo(unknown);
-        assertThat(convert(secret, new Type.Number(true))).isEqualTo(new Secret(Values.number(5), SOURCE));
+        assertThat(convert(secret, new Type.Number(true)))
+                .isInstanceOfSatisfying(
+                        Value.Secret.class,
+                        converted -> assertThat(converted.inner()).isEqualTo(Values.number(5)));
         assertThat(conversionError(new Secret(Values.text("hunter2"), SOURCE), new Type.Number(true)))
                 .contains("a sensitive value")
                 .doesNotContain("hunter2");

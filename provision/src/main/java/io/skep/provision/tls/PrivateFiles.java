@@ -1,12 +1,12 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.local.GeneratedKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,11 +39,7 @@ public final class PrivateFiles {
             }
             createPrivateDirectory(Objects.requireNonNull(file.getParent(), "the file must have a parent directory"));
             GeneratedKeys.keepOutOfGit(file);
-            Path temporary = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(temporary);
-            createPrivateFile(temporary);
-            Files.write(temporary, content.getBytes(StandardCharsets.UTF_8));
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.write(file, content.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
@@ -55,6 +51,7 @@ public final class PrivateFiles {
             for (String name : names) {
                 Files.deleteIfExists(directory.resolve(name));
                 Files.deleteIfExists(directory.resolve(name + ".new"));
+                Files.deleteIfExists(directory.resolve("." + name + ".new"));
             }
             if (Files.isDirectory(directory)) {
                 try (var remaining = Files.list(directory)) {
@@ -77,14 +74,6 @@ public final class PrivateFiles {
             } catch (UnsupportedOperationException notPosix) {
                 Files.createDirectories(directory);
             }
-        }
-    }
-
-    private static void createPrivateFile(Path file) throws IOException {
-        try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        } catch (UnsupportedOperationException notPosix) {
-            Files.createFile(file);
         }
     }
 }

@@ -117,7 +117,7 @@ class SwarmValidatorTest {
                 .asString()
                 .startsWith("ca.key: ")
                 .contains("sensitive(file(")
-                .doesNotContain("in clear.key");
+                .doesNotContain("in clear");
     }
 
     @Test

@@ -18,8 +18,8 @@ interface ExecReporter {
     static ExecReporter of(CommandSession session, OutputOptions outputOptions) {
         CommandContext context = session.skep().context();
         return outputOptions.json()
-                ? new JsonOutput(context.out())
-                : new HumanOutput(context.out(), context.err(), context.dataOut());
+                ? new JsonOutput(context.withoutRedaction().out())
+                : new HumanOutput(context.out(), context.withoutRedaction().err(), context.dataOut());
     }
 
     /** Prints one output line of a command that runs on hosts, identifying the host. */

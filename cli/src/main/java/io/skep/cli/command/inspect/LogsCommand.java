@@ -59,7 +59,7 @@ public final class LogsCommand implements Callable<Integer> {
         if (tail != null && tail < 0) {
             throw new UserError("Invalid value -tail=" + tail + ": the number of lines must not be negative.");
         }
-        return SwarmQuery.run(options, this::printLogs);
+        return SwarmQuery.show(options, this::printLogs);
     }
 
     private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {

@@ -51,7 +51,7 @@ public final class PsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return SwarmQuery.run(options, this::listTasks);
+        return SwarmQuery.show(options, this::listTasks);
     }
 
     private ExitCode listTasks(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {

@@ -3,6 +3,7 @@ package io.skep.cli.ui.watch;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.health.ClusterReading;
 import io.skep.cli.session.CommandSession;
+import io.skep.cli.session.StoredSecrets;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
@@ -45,7 +46,7 @@ public final class FleetWatcher implements AutoCloseable {
     }
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final KnownSecrets secrets = new KnownSecrets();
+
     private final Map<String, Poller<LogTail>> logs = new ConcurrentHashMap<>();
     private final CommandSession session;
     private final Intervals intervals;
@@ -63,16 +64,11 @@ public final class FleetWatcher implements AutoCloseable {
         this.intervals = intervals;
         this.diagnosis = diagnosis;
         this.clock = session.skep().context().clock();
-        this.stateWatcher = new StateWatcher(session, loaded, secrets);
+        this.stateWatcher = new StateWatcher(session, loaded);
         this.state = new Poller<>(intervals.live(), clock, executor);
         this.swarm = new Poller<>(intervals.live(), clock, executor);
         this.hosts = new Poller<>(intervals.drift(), clock, executor);
         this.doctor = new Poller<>(intervals.doctor(), clock, executor);
-    }
-
-    /** Returns the secrets to keep out of every response. */
-    public KnownSecrets secrets() {
-        return secrets;
     }
 
     /** Starts the reads that are due, and returns the latest readings without waiting for them. */
@@ -90,7 +86,12 @@ public final class FleetWatcher implements AutoCloseable {
 
     private void pollCluster(StateReading stored, FleetReadings readings) {
         Optional<Address> lastManager = readings.overview().map(SwarmOverview::manager);
-        swarm.poll(() -> SwarmOverview.read(readContext(stored), lastManager));
+        swarm.poll(() -> {
+            HostAccess access = HostAccess.of(operationContext(stored), stored.state());
+            StoredSecrets.learn(
+                    access, stored.state(), stored.loaded().topology().orElseThrow());
+            return SwarmOverview.read(access.readContext(), lastManager);
+        });
         // During an apply, a refresh would compete with it and report its work as drift.
         if (stored.isChanging() || !readings.swarm().isKnown()) {
             return;

@@ -18,19 +18,18 @@ final class StateWatcher {
 
     private final CommandSession session;
     private final BackendStateStore store;
-    private final KnownSecrets secrets;
+
     private LoadedTopology loaded;
     private Optional<String> topologyError = Optional.empty();
     private Optional<State> finishedState = Optional.empty();
     private Optional<Long> serial;
 
-    StateWatcher(CommandSession session, LoadedTopology loaded, KnownSecrets secrets) {
+    StateWatcher(CommandSession session, LoadedTopology loaded) {
         this.session = session;
         this.store = session.startWatching();
-        this.secrets = secrets;
+
         this.loaded = loaded;
         this.serial = store.generations().latestSerial();
-        secrets.learn(session, loaded);
     }
 
     StateReading read() {
@@ -66,7 +65,7 @@ final class StateWatcher {
                 .findFirst()
                 .map(Diagnostic::summary);
         if (reloaded.topology().isPresent()) {
-            secrets.learn(session, reloaded);
+
             loaded = reloaded;
         }
     }

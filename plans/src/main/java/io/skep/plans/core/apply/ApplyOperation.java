@@ -12,7 +12,6 @@ import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
-import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
@@ -83,10 +82,12 @@ public final class ApplyOperation {
             RefreshSnapshot refresh =
                     planned.isPresent() && reusable ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
             State state = withUpdates(stored, plan.metadata().stateUpdates());
-            staleCheck.checkSecrets(new DeferredValues(context.resolver(), refresh.outputs()::get));
+            staleCheck.checkSecrets(
+                    new DeferredValues(context.resolver(), refresh.outputs()::get, context.redactor()::register));
             RefreshView view =
                     new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
-            preflight.check(plan, new DefaultPreflightContext(view, new Redactor()));
+            preflight.check(plan, new DefaultPreflightContext(view, context.redactor()));
+            plan.desired().values().forEach(resource -> context.redactor().registerSecretsIn(resource.spec()));
             JournalEntries journalEntries = new JournalEntries(plan, refresh.outputs(), context.resolver());
             List<JournalEntry> refreshEntries = journalEntries.refreshEntries(state, refresh.observed(), json);
             DeferredConditions conditions = new DeferredConditions(
@@ -154,7 +155,7 @@ public final class ApplyOperation {
             StoredJson json,
             DeferredConditions conditions) {
         Journal journal = context.store().openJournal(initial.stored(), plan.topology(), PlanFile.checksum(plan, json));
-        journal.announce(PlannedRunChanges.of(plan));
+        journal.announce(PlannedRunChanges.of(plan, context.redactor()));
         JournalWriter writer = new JournalWriter(journal, initial.stored(), plan.topology());
         List<JournalEntry> initialEntries = new ArrayList<>(plan.metadata().stateUpdates());
         initialEntries.addAll(refreshEntries);
@@ -203,14 +204,7 @@ public final class ApplyOperation {
                 .collect(Collectors.toSet());
         RefreshView view = new RefreshView(
                 context, ownership, refresh.outputs(), refresh.observed(), new RefreshCache(), deleted::contains);
-        StepRunner runner = new StepRunner(
-                view,
-                writer,
-                journalEntries,
-                conditions,
-                json,
-                stopSignal,
-                plan.desired().values());
+        StepRunner runner = new StepRunner(view, writer, journalEntries, conditions, json, stopSignal);
         return new PlanExecutor(
                         plan.steps(),
                         plan.desired().isEmpty(),

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunChange.Action;
@@ -17,7 +18,7 @@ final class PlannedRunChanges {
 
     private PlannedRunChanges() {}
 
-    static List<RunChange> of(Plan plan) {
+    static List<RunChange> of(Plan plan, Redactor redactor) {
         List<RunChange> changes = new ArrayList<>();
         plan.metadata().moves().forEach((to, from) -> changes.add(RunChange.of(Action.MOVE, to, from.toString())));
         plan.metadata().imports().keySet().forEach(address -> changes.add(RunChange.of(Action.IMPORT, address, "")));
@@ -43,7 +44,8 @@ final class PlannedRunChanges {
         if (plan.changes().isEmpty()) {
             plan.steps().stream()
                     .map(PlannedStep::step)
-                    .forEach(step -> changes.add(RunChange.of(Action.STEP, step.address(), step.title())));
+                    .forEach(step ->
+                            changes.add(RunChange.of(Action.STEP, step.address(), redactor.redactOwn(step.title()))));
         }
         return changes;
     }

@@ -10,6 +10,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /** The {@link io.skep.plans.apply.ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
-record StepContext(RefreshView view, Redactor redactor, String plannedStepId, Step step, Supplier<String> detachedId)
+record StepContext(RefreshView view, Redactor revealed, String plannedStepId, Step step, Supplier<String> detachedId)
         implements DelegatingApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */
@@ -48,7 +49,10 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
 
     @Override
     public void progress(String line) {
-        view.context().listener().onEvent(new Event.StepProgress(plannedStepId, step, redactor.redact(line)));
+        view.context()
+                .listener()
+                .onEvent(new Event.StepProgress(
+                        plannedStepId, step, view.context().redactor().redact(line)));
     }
 
     @Override
@@ -61,8 +65,8 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
             throws RemoteException, InterruptedException {
         Optional<RegistryCredentials> credentials = view.registryCredentials(server);
         credentials.ifPresent(found -> {
-            redactor.register(Values.text(found.revealPassword()));
-            found.revealToken().map(Values::text).ifPresent(redactor::register);
+            register(Values.text(found.revealPassword()));
+            found.revealToken().map(Values::text).ifPresent(this::register);
         });
         return credentials;
     }
@@ -71,7 +75,7 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
     public Optional<String> secretFromEnvironment(String variable) {
         Optional<String> secret =
                 view.context().environment().apply(variable).map(String::strip).filter(text -> !text.isEmpty());
-        secret.map(Values::text).ifPresent(redactor::register);
+        secret.map(Values::text).ifPresent(this::register);
         return secret;
     }
 
@@ -80,8 +84,13 @@ record StepContext(RefreshView view, Redactor redactor, String plannedStepId, St
         return view.context().hosts().look(host, view.connectionOutputs(host, deferredValues()));
     }
 
+    private void register(Value secret) {
+        revealed.register(secret);
+        view.context().redactor().register(secret);
+    }
+
     private DeferredValues deferredValues() {
-        return new DeferredValues(view.context().resolver(), view.resourceOutputs()::get, redactor::register);
+        return new DeferredValues(view.context().resolver(), view.resourceOutputs()::get, this::register);
     }
 
     @Override

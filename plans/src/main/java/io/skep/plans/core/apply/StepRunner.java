@@ -3,7 +3,6 @@ package io.skep.plans.core.apply;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
@@ -30,7 +29,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,10 +42,13 @@ final class StepRunner {
     private final JournalWriter journal;
     private final JournalEntries journalEntries;
     private final DeferredConditions conditions;
-    private final Redactor redactor = new Redactor();
+    private final Redactor redactor;
+
+    /** Only a secret that a step was given can be in its outputs. Any other would match by chance, and corrupt them. */
+    private final Redactor revealed = new Redactor();
+
     private final StoredJson json;
     private final StopSignal stopSignal;
-    private final Collection<Resource> desiredResources;
 
     /** The outcome of a step. */
     sealed interface StepOutcome {
@@ -82,14 +83,14 @@ final class StepRunner {
             JournalEntries journalEntries,
             DeferredConditions conditions,
             StoredJson json,
-            StopSignal stopSignal,
-            Collection<Resource> desiredResources) {
+            StopSignal stopSignal) {
         this.view = view;
+        this.redactor = view.context().redactor();
         this.conditions = conditions;
         this.journal = journal;
         this.journalEntries = journalEntries;
         this.stopSignal = stopSignal;
-        this.desiredResources = desiredResources;
+
         this.json = json;
     }
 
@@ -100,7 +101,7 @@ final class StepRunner {
                 conditions.checkPreconditions(planned.step().address());
             }
             begin(planned);
-            Entries outputs = redactor.redact(runWithRetries(planned));
+            Entries outputs = revealed.redact(runWithRetries(planned));
             finish(planned, outputs, start);
             if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
                 conditions.checkPostconditions(planned.step().address());
@@ -140,8 +141,8 @@ final class StepRunner {
     private void begin(PlannedStep planned) {
         Step step = planned.step();
         Optional<Intent> intent = journalEntries.intent(planned);
-        journal.append(
-                List.of(new JournalEntry.Begun(planned.id(), step.address(), redactor.redact(step.title()), intent)));
+        journal.append(List.of(
+                new JournalEntry.Begun(planned.id(), step.address(), redactor.redactOwn(step.title()), intent)));
         if (intent.isPresent() && intent.get().newInstance()) {
             view.resourceOutputs().remove(step.address());
         }
@@ -149,7 +150,7 @@ final class StepRunner {
     }
 
     private Entries runWithRetries(PlannedStep planned) throws RemoteException, InterruptedException {
-        StepContext context = new StepContext(view, redactor, planned.id(), planned.step(), () -> detachedId(planned));
+        StepContext context = new StepContext(view, revealed, planned.id(), planned.step(), () -> detachedId(planned));
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         while (true) {
@@ -158,7 +159,7 @@ final class StepRunner {
                         ? stopSignal.runInterruptibly(() -> planned.step().run(context))
                         : planned.step().run(context);
             } catch (ConvergenceException notConverged) {
-                printOutput(notConverged.output(), context);
+                notConverged.output().forEach(context::progress);
                 throw notConverged;
             } catch (RemoteException e) {
                 if (!e.retryable() || backoff.isExhausted()) {
@@ -168,17 +169,6 @@ final class StepRunner {
                         + FailureMessage.of(e));
             }
             stopSignal.runInterruptibly(backoff::awaitNext);
-        }
-    }
-
-    /**
-     * Prints the output of a user's program. It may contain any secret of the topology, so all of them are redacted,
-     * not only those that this apply has resolved.
-     */
-    private void printOutput(List<String> output, StepContext context) {
-        if (!output.isEmpty()) {
-            desiredResources.forEach(resource -> redactor.registerSecretsIn(resource.spec(), view.deferredValues()));
-            output.forEach(context::progress);
         }
     }
 

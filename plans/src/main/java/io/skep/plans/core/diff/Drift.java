@@ -34,8 +34,8 @@ public final class Drift {
 
     /** Reverses a difference, so that it leads from the stored value to the observed one. */
     private static Difference reverse(Difference difference) {
-        Value stored = difference.after();
         Value observed = difference.before();
+        Value stored = SecretMasking.mask(difference.after(), observed, Value.NOTHING);
         return new Difference(difference.path(), stored, observed, false);
     }
 
@@ -50,9 +50,10 @@ public final class Drift {
                                 .toList();
                 yield differences.isEmpty()
                         ? List.of()
-                        : List.of(new Change.Update(address, spec, values, differences));
+                        : List.of(new Change.Update(address, inputs.maskedStoredSpec(address), values, differences));
             }
-            case Observed.Absent _ -> List.of(new Change.Delete(address, spec, "it no longer exists"));
+            case Observed.Absent _ ->
+                List.of(new Change.Delete(address, inputs.maskedStoredSpec(address), "it no longer exists"));
             case Observed.Foreign _, Observed.Unreachable _ -> List.of();
         };
     }

@@ -2,6 +2,7 @@ package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -59,7 +60,9 @@ public final class IgnoreChanges {
             Value storedValue = stored.get(key);
             boolean secret =
                     SecretMasking.containsSecret(storedValue) || SecretMasking.containsSecret(desired.get(key));
-            Value result = secret ? storedValue : observed.get(key);
+            boolean markedLater =
+                    secret && OpaqueValues.reveal(desired.get(key)).equals(storedValue);
+            Value result = markedLater ? desired.get(key) : secret ? storedValue : observed.get(key);
             return desired.with(key, result);
         }
         Entries inner = keepCurrentValue(

@@ -9,6 +9,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,16 @@ public record PlanInputs(
 
     public Entries storedSpec(Address address) {
         return stored(address).map(ResourceState::spec).orElse(Entries.NONE);
+    }
+
+    /** Returns the stored spec for a plan to show, with whatever has become sensitive since it was stored masked. */
+    public Entries maskedStoredSpec(Address address) {
+        Entries stored = storedSpec(address);
+        return desired(address)
+                .map(Resource::spec)
+                .filter(OpaqueValues::containsSecret)
+                .map(spec -> SecretMasking.mask(stored, spec, Entries.NONE))
+                .orElse(stored);
     }
 
     /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */

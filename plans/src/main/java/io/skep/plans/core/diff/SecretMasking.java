@@ -1,11 +1,13 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Secret;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -67,5 +69,18 @@ public final class SecretMasking {
 
     private static Value asSecret(Value observed) {
         return isSecret(observed) ? observed : new Secret(observed, OBSERVED_SOURCE);
+    }
+
+    /** Returns whether a stored value holds in clear what is sensitive at the same place in the desired one. */
+    public static boolean exposes(Value stored, Value desired) {
+        if (stored instanceof Entries entries && desired instanceof Entries(var others)) {
+            return others.entrySet().stream().anyMatch(other -> exposes(entries.get(other.getKey()), other.getValue()));
+        }
+        List<String> inClear = OpaqueValues.texts(stored).toList();
+        List<String> meantToBe = OpaqueValues.texts(desired).toList();
+        return OpaqueValues.leaves(desired)
+                .anyMatch(part -> part instanceof Secret secret
+                        && OpaqueValues.hiddenTexts(secret)
+                                .anyMatch(text -> inClear.contains(text) && !meantToBe.contains(text)));
     }
 }

@@ -287,7 +287,7 @@ final class ChangePlanner {
         }
         unrefreshed.add(address);
         if (status == ResourceStatus.CHANGING && !dependencyRecreated) {
-            return new Change.Update(address, inputs.storedSpec(address), spec, List.of());
+            return new Change.Update(address, inputs.maskedStoredSpec(address), spec, List.of());
         } else if (status == ResourceStatus.SETTLED && !dependencyRecreated) {
             diagnostics.put(address, notRefreshedWarning(address, reason));
             return new Change.NoOp(address);

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /**
  * An execution plan: the changes that the user reviews and the ordered steps that apply runs. A plan is self-contained,
@@ -83,6 +84,25 @@ public record Plan(
         changes = List.copyOf(changes);
         steps = List.copyOf(steps);
         warnings = List.copyOf(warnings);
+    }
+
+    /** Returns a copy with a function applied to the texts of its warnings. */
+    Plan withWarningTexts(UnaryOperator<String> mapper) {
+        return new Plan(
+                topology,
+                digest,
+                lineage,
+                serial,
+                desired,
+                drift,
+                changes,
+                steps,
+                fingerprints,
+                outputs,
+                sources,
+                variables,
+                warnings.stream().map(warning -> warning.mapTexts(mapper)).toList(),
+                metadata);
     }
 
     /** Returns whether the plan has nothing to do. */

@@ -78,7 +78,12 @@ public final class PlanOperation {
                     address, (_, resource) -> resource.withSpec(resource.spec().overlaidWith(pinned.overrides())));
             diagnostics.put(address, pinned.diagnostics());
         });
-        return new Planner(context.types(), context.rules(), context.resolver(), digests)
+        PlanResult result = new Planner(context.types(), context.rules(), context.resolver(), digests)
                 .plan(topology.with(desired), state, refresh.observed(), options, diagnostics);
+        return new PlanResult(
+                result.plan().map(plan -> plan.withWarningTexts(context.redactor()::redactOwn)),
+                result.diagnostics(),
+                result.failedConditions(),
+                result.priorOutputs());
     }
 }

@@ -117,6 +117,8 @@ public final class Planner {
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
+        SortedMap<String, Value> outputs = outputs(topology, options, changePlanner);
+        entries.addAll(ExposedSecrets.plan(inputs, selectedChanges, outputs, diagnostics));
         List<JournalEntry> deposals = stateUpdates.deposalEntries(changePlanner.changes());
         entries.addAll(deposals);
         PlannedConditions conditions = new PlannedConditions(
@@ -144,7 +146,7 @@ public final class Planner {
                 List.copyOf(selectedChanges.values()),
                 steps,
                 fingerprints(inputs, selected),
-                outputs(topology, options, changePlanner),
+                outputs,
                 topology.sources(),
                 topology.variables(),
                 diagnostics.list(),

@@ -175,6 +175,9 @@ public final class Refresher {
                 Optional<Resource> resource = Optional.ofNullable(desired.get(address));
                 RefreshTarget target = target(address, resource);
                 Observed observation = read(address, target);
+                if (observation instanceof Observed.Present present && readStored) {
+                    target.stored().ifPresent(stored -> context.redactor().registerObserved(present.values(), stored));
+                }
                 if (pinSpecs && resource.isPresent()) {
                     pin(resource.get(), target, observation);
                 }

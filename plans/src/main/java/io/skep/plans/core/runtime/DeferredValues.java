@@ -73,14 +73,18 @@ public final class DeferredValues {
         };
     }
 
-    /** Returns the value behind a masked secret, or empty if it cannot be computed yet. */
-    Optional<Value> tryUnmask(Masked masked) {
-        return resolver.resolve(masked.source(), this::output);
+    /** Returns the value with every masked secret that can already be computed replaced by a {@link Secret}. */
+    public Value unmask(Value value) {
+        return value instanceof Masked(var _, Value.Source source)
+                ? resolver.resolve(source, this::output)
+                        .<Value>map(found -> new Secret(unwrap(found), source))
+                        .orElse(value)
+                : mapChildren(value, this::unmask);
     }
 
     private Value revealSecret(Value secret) {
         Value inner = reveal(unwrap(secret));
-        onReveal.accept(inner);
+        onReveal.accept(secret instanceof Secret marked ? new Secret(inner, marked.source()) : inner);
         return inner;
     }
 

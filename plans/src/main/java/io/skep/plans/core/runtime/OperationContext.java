@@ -25,6 +25,7 @@ import java.util.function.Supplier;
  * @param lineageGenerator generates the UUID of a new state
  * @param parallelism the maximum number of concurrent reads or steps
  * @param lockTimeout how long to wait for the state lock
+ * @param redactor the secrets of the run, to which operations add those that they reveal or observe
  */
 public record OperationContext(
         Path directory,
@@ -40,9 +41,44 @@ public record OperationContext(
         Pace clock,
         Supplier<String> lineageGenerator,
         int parallelism,
-        Duration lockTimeout) {
+        Duration lockTimeout,
+        Redactor redactor) {
     public OperationContext {
         rules = List.copyOf(rules);
+    }
+
+    /** Creates a context that knows no secrets yet. */
+    public OperationContext(
+            Path directory,
+            Path dataDirectory,
+            ResourceTypes types,
+            List<OrderRule> rules,
+            StateStore store,
+            Hosts hosts,
+            CredentialStore credentials,
+            Function<String, Optional<String>> environment,
+            ValueResolver resolver,
+            EventListener listener,
+            Pace clock,
+            Supplier<String> lineageGenerator,
+            int parallelism,
+            Duration lockTimeout) {
+        this(
+                directory,
+                dataDirectory,
+                types,
+                rules,
+                store,
+                hosts,
+                credentials,
+                environment,
+                resolver,
+                listener,
+                clock,
+                lineageGenerator,
+                parallelism,
+                lockTimeout,
+                new Redactor());
     }
 
     /** Returns a copy with another state store and data directory. */
@@ -61,6 +97,7 @@ public record OperationContext(
                 clock,
                 lineageGenerator,
                 parallelism,
-                lockTimeout);
+                lockTimeout,
+                redactor);
     }
 }

@@ -1,102 +1,177 @@
 package io.skep.plans.core.runtime;
 
-import io.skep.plans.log.DebugLog;
+import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Masked;
+import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
-import java.util.Comparator;
-import java.util.NavigableSet;
+import io.skep.plans.text.value.ValuePrinter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Removes the secrets that were revealed to steps from everything that the steps return: outputs, errors and progress
- * lines. Very short secrets are not redacted, because they also occur in ordinary words. Thread-safe.
+ * The secrets that one run knows, and the filter that removes them from text. Everything that the run prints, and every
+ * message that it stores, passes through it. Values are hidden by their type ({@link Secret}); this is for text that
+ * comes back from hosts, engines and programs. Very short secrets are not redacted, because they also occur in ordinary
+ * words. Thread-safe.
  */
 public final class Redactor {
+    public static final String PLACEHOLDER = "(sensitive value)";
+
     private static final int MIN_SECRET_LENGTH = 4;
     private static final int MIN_LINE_LENGTH = 8;
-    private static final String PLACEHOLDER = "(sensitive value)";
+
+    /** A shorter line of a secret file, such as {@code enabled: true}, may well occur in skep's own output. */
+    private static final int MIN_DISTINCT_LINE_LENGTH = 20;
+
+    private static final int MAX_ENCODED_LENGTH = 4096;
+    private static final Pattern SWARM_CREDENTIAL = Pattern.compile("SWM(?:TKN|KEY)-[\\w+/=-]+");
+
+    private final SecretSpellings everywhere = new SecretSpellings();
+    private final SecretSpellings inForeignText = new SecretSpellings();
+    private final Set<String> registered = ConcurrentHashMap.newKeySet();
+    private final Set<String> disclosed = ConcurrentHashMap.newKeySet();
 
     /**
-     * Sorted longest first, so that redacting a secret contained in another does not leave the rest of the longer one
-     * visible.
+     * Declares a text that skep shows by design, such as an address. A secret that occurs in it and is registered later
+     * is hidden only in foreign text: a gap in a known name would give it away, and break scripts.
      */
-    private final NavigableSet<String> secrets = new ConcurrentSkipListSet<>(
-            Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+    public void disclose(String text) {
+        disclosed.add(text);
+    }
 
-    /** Registers every string in a value as a secret to redact. */
+    /** Registers every string and number in a value. */
     public void register(Value secret) {
-        switch (secret) {
-            case Text(String text) -> register(text);
-            case Items(var items) -> items.forEach(this::register);
-            case Unique(var members) -> members.forEach(this::register);
-            case Entries(var entries) -> entries.values().forEach(this::register);
-            case Value.Secret(Value inner, var _) -> register(inner);
-            case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Masked _ -> {}
+        (secret instanceof Secret marked
+                        ? OpaqueValues.hiddenTexts(marked)
+                        : OpaqueValues.texts(OpaqueValues.reveal(secret)))
+                .forEach(this::register);
+    }
+
+    /** Registers only the secrets within a value. */
+    public void registerSecretsIn(Value value) {
+        OpaqueValues.leaves(value).filter(Secret.class::isInstance).forEach(this::register);
+    }
+
+    /** Registers the parts of an observed value that are sensitive in the stored one, whatever they are by now. */
+    public void registerObserved(Value observed, Value stored) {
+        if (stored instanceof Masked masked) {
+            register(new Secret(OpaqueValues.reveal(observed), masked.source()));
+        } else if (stored instanceof Entries(var entries) && observed instanceof Entries others) {
+            entries.forEach((key, value) -> registerObserved(others.get(key), value));
+        } else if (stored instanceof Items && OpaqueValues.containsSecret(stored)) {
+            // Elements may have moved. Blocks are matched by attribute, to leave out the engine's defaults.
+            List<String> plain = OpaqueValues.texts(stored).toList();
+            List<Value> storedItems = Conversions.toList(stored).orElseThrow();
+            for (Value item : Conversions.toList(observed).orElse(List.of())) {
+                if (!(item instanceof Value.Text(String text) && plain.contains(text)) && !storedItems.contains(item)) {
+                    storedItems.forEach(candidate -> registerObserved(item, candidate));
+                }
+            }
         }
+    }
+
+    /** Registers a text to hide only in foreign text, because it merely looks like a secret. */
+    public void registerSuspect(String text) {
+        if (text.length() >= MIN_LINE_LENGTH) {
+            spellings(text).forEach(inForeignText::add);
+        }
+    }
+
+    private synchronized void register(String secret) {
+        String text = secret.strip();
+        if (text.length() < MIN_SECRET_LENGTH || !registered.add(text)) {
+            return;
+        }
+        add(text, disclosed.stream().noneMatch(shown -> shown.contains(text)));
+        // Output arrives line by line, so a multi-line key would never match as a whole.
+        text.lines()
+                .map(String::strip)
+                .filter(line -> line.length() >= MIN_LINE_LENGTH && !line.equals(text))
+                .forEach(line -> add(line, line.length() >= MIN_DISTINCT_LINE_LENGTH && !line.startsWith("-----")));
+    }
+
+    private void add(String text, boolean inOwnText) {
+        spellings(text).forEach(spelling -> {
+            inForeignText.add(spelling);
+            if (inOwnText) {
+                everywhere.add(spelling);
+            }
+        });
+    }
+
+    /** Returns a text as it is, and as HCL, JSON, HTML, a shell, a URL and Base64 spell it. */
+    private static Stream<String> spellings(String text) {
+        if (text.length() > MAX_ENCODED_LENGTH) {
+            return Stream.of(text);
+        }
+        String hcl = ValuePrinter.quote(text);
+        String json = text.replace("\\", "\\\\")
+                .replace("\"", "\\\"")
+                .replace("\n", "\\n")
+                .replace("\r", "\\r")
+                .replace("\t", "\\t");
+        String html = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        String url = URLEncoder.encode(text, StandardCharsets.UTF_8);
+        return Stream.of(
+                        text,
+                        hcl.substring(1, hcl.length() - 1),
+                        json,
+                        json.replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e"),
+                        html,
+                        html.replace("\"", "&quot;").replace("'", "&#39;"),
+                        text.replace("'", "'\\''"),
+                        text.replace("'", "'\"'\"'"),
+                        url,
+                        url.replace("+", "%20"),
+                        Base64.getEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
+                .distinct();
+    }
+
+    /** Returns skep's own output with every registered secret replaced by a placeholder. */
+    public String redactOwn(String text) {
+        return everywhere.replace(text, PLACEHOLDER);
     }
 
     /**
-     * Registers only the secrets within a value. A secret that cannot be computed yet is skipped, because it has not
-     * reached any host.
+     * Returns foreign text, such as a program's output, with every registered secret replaced by a placeholder, and
+     * whatever looks like a swarm's join token or unlock key.
      */
-    public void registerSecretsIn(Value value, DeferredValues deferredValues) {
-        switch (value) {
-            case Items(var items) -> items.forEach(item -> registerSecretsIn(item, deferredValues));
-            case Entries(var entries) -> entries.values().forEach(entry -> registerSecretsIn(entry, deferredValues));
-            case Value.Secret _ -> register(deferredValues.resolveKnown(value));
-            case Value.Masked masked -> deferredValues.tryUnmask(masked).ifPresent(this::register);
-            case Text _, Unique _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _ -> {}
-        }
-    }
-
-    private void register(String text) {
-        if (text.length() >= MIN_SECRET_LENGTH) {
-            add(text);
-        }
-        // Output arrives line by line, so a multi-line key would never match as a whole.
-        text.lines().filter(line -> line.length() >= MIN_LINE_LENGTH).forEach(this::add);
-    }
-
-    private void add(String secret) {
-        secrets.add(secret);
-        DebugLog.hide(secret);
-    }
-
-    /** Returns the text with every registered secret replaced by a placeholder. */
     public String redact(String text) {
-        String redacted = text;
-        for (String secret : secrets) {
-            redacted = redacted.replace(secret, PLACEHOLDER);
-        }
-        return redacted;
+        String redacted = inForeignText.replace(text, PLACEHOLDER);
+        return redacted.contains("SWM") ? SWARM_CREDENTIAL.matcher(redacted).replaceAll(PLACEHOLDER) : redacted;
     }
 
     /** Returns the entries with every registered secret replaced by a placeholder. */
     public Entries redact(Entries entries) {
-        if (secrets.isEmpty()) {
+        if (registered.isEmpty()) {
             return entries;
         }
         TreeMap<String, Value> redacted = new TreeMap<>();
-        entries.entries().forEach((key, value) -> redacted.put(redact(key), redact(value)));
+        entries.entries().forEach((key, value) -> redacted.put(redactOwn(key), redact(value)));
         return new Entries(redacted);
     }
 
     private Value redact(Value value) {
         return switch (value) {
-            case Text(String text) -> new Text(redact(text));
-            case Items(var items) -> new Items(items.stream().map(this::redact).toList());
+            case Text(String text) -> new Text(redactOwn(text));
+            case Items _ -> OpaqueValues.mapElements(value, this::redact);
             case Entries entries -> redact(entries);
-            case Unique(var members) -> {
-                TreeSet<String> redacted = new TreeSet<>();
-                members.forEach(member -> redacted.add(redact(member)));
-                yield new Unique(redacted);
-            }
-            case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ -> value;
+            case Unique(var members) ->
+                new Unique(new TreeSet<>(members.stream().map(this::redactOwn).toList()));
+            case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Secret _, Masked _ -> value;
         };
     }
 }

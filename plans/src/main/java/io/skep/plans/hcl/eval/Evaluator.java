@@ -51,6 +51,7 @@ public final class Evaluator {
     private final AccessEvaluator access = new AccessEvaluator(this, strict);
     private final TemplateEvaluator templates = new TemplateEvaluator(this, strict);
     private final CollectionEvaluator collections = new CollectionEvaluator(this, strict);
+    private final SensitiveValues sensitiveValues = new SensitiveValues();
     private final CallEvaluator calls;
     private int depth;
 
@@ -133,6 +134,11 @@ public final class Evaluator {
     /** Returns the values of the first few references in an expression for display, with sensitive values redacted. */
     public static List<DiagnosticValue> referencedValues(Expression expression, Scope scope) {
         return EvaluationFailures.referencedValues(expression, scope);
+    }
+
+    /** Returns the sensitive values of all evaluations so far. */
+    public SensitiveValues sensitiveValues() {
+        return sensitiveValues;
     }
 
     EvaluationBudget budget() {

@@ -60,9 +60,12 @@ final class SensitiveCalls {
 
     Value nonsensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
-        return OpaqueValues.containsUnknown(value)
-                ? strict.defer(call, scope, List.of(value))
-                : OpaqueValues.reveal(value);
+        if (OpaqueValues.containsUnknown(value)) {
+            return strict.defer(call, scope, List.of(value));
+        }
+        Value revealed = OpaqueValues.reveal(value);
+        evaluator.sensitiveValues().disclosed().add(revealed);
+        return revealed;
     }
 
     Value isSensitive(FunctionCall call, Scope scope) {

@@ -72,7 +72,9 @@ final class StrictEvaluation {
 
     /** Wraps the value of an expression in a secret. The value must not contain unknown parts. */
     Secret wrapSensitive(Expression node, Scope scope, Value inner) {
-        return new Secret(OpaqueValues.reveal(inner), Captures.captureSource(evaluator, node, scope));
+        return evaluator
+                .sensitiveValues()
+                .add(new Secret(OpaqueValues.reveal(inner), Captures.captureSource(evaluator, node, scope)));
     }
 
     private Value run(

@@ -123,4 +123,27 @@ public final class OpaqueValues {
                 Stream.of(value);
         };
     }
+
+    /**
+     * Returns the strings and numbers in a secret that must not be shown. That leaves out those which the secret's source
+     * stores in clear, such as {@code "live"} in {@code merge({ MODE = "live" }, var.passwords)}.
+     */
+    public static Stream<String> hiddenTexts(Secret secret) {
+        return texts(reveal(secret)).filter(text -> !isInSource(text, secret.source()));
+    }
+
+    /** Returns the strings and numbers in a value, other than those in secrets. */
+    public static Stream<String> texts(Value value) {
+        return leaves(value)
+                .filter(leaf -> leaf instanceof Value.Text || leaf instanceof Value.Numeric)
+                .map(leaf -> leaf instanceof Value.Text(String text) ? text : leaf.toString());
+    }
+
+    private static boolean isInSource(String text, Value.Source source) {
+        return containsSecret(source.captured())
+                && (source.expression().contains(ValuePrinter.quote(text))
+                        || texts(source.captured()).anyMatch(text::equals)
+                        || leaves(source.captured())
+                                .anyMatch(leaf -> leaf instanceof Secret inner && isInSource(text, inner.source())));
+    }
 }

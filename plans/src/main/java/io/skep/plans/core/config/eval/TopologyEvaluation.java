@@ -16,6 +16,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
@@ -104,6 +105,11 @@ public final class TopologyEvaluation {
     /** Returns the errors of the root module's failed {@code validation} blocks, by variable name. */
     public SortedMap<String, List<Diagnostic>> validationErrors() {
         return root.variables().validationErrors();
+    }
+
+    /** Returns the sensitive values that the evaluation has seen, even if it failed. */
+    public SensitiveValues sensitiveValues() {
+        return evaluator.sensitiveValues();
     }
 
     /** Returns the policies that plans of this topology must satisfy. */

@@ -137,7 +137,8 @@ public final class Variables {
             return Optional.of(value); // keeps its source, so that apply re-evaluates the caller's expression
         }
         Source source = new Source("var." + name, Entries.NONE);
-        return Optional.of(sensitive ? new Secret(OpaqueValues.reveal(value), source) : value);
+        return Optional.of(
+                sensitive ? evaluation.sensitiveValues().add(new Secret(OpaqueValues.reveal(value), source)) : value);
     }
 
     private Value convertInput(String name, VariableValue input, TypeConstraint type, Block block, boolean sensitive) {

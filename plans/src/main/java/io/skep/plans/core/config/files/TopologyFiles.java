@@ -10,6 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds and reads the files of a topology, and keeps them so that diagnostics can quote their lines. */
@@ -17,6 +19,8 @@ public final class TopologyFiles {
 
     private static final List<String> SINGLE_FILE_NAMES = List.of("topology.yaml", "topology.yml", "topology.json");
     private static final String TEST_FILE_SUFFIX = ".skeptest.hcl";
+
+    private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r[^\r\n]");
 
     private final List<SourceFile> loadedFiles;
     private final Diagnostics diagnostics;
@@ -101,6 +105,7 @@ public final class TopologyFiles {
     private Optional<SourceFile> decode(Path file, String displayName) {
         try {
             SourceFile source = new SourceFile(displayName, UserFiles.readText(file));
+            warnAboutLoneCarriageReturn(source);
             return Optional.of(source);
         } catch (NoSuchFileException e) {
             diagnostics.add(Diagnostic.error("No such file", "The file or directory " + file + " does not exist."));
@@ -112,6 +117,24 @@ public final class TopologyFiles {
                     Diagnostic.error("Cannot read file", "Reading " + file + " failed: " + UserFiles.reason(e) + "."));
         }
         return Optional.empty();
+    }
+
+    /** In HCL, a comment that ends in a lone carriage return swallows the lines after it. */
+    private void warnAboutLoneCarriageReturn(SourceFile source) {
+        Matcher carriageReturn = LONE_CARRIAGE_RETURN.matcher(source.text());
+        if (source.text().indexOf('\r') >= 0 && !SINGLE_FILE_NAMES.contains(source.name()) && carriageReturn.find()) {
+            long line = 1
+                    + source.text()
+                            .chars()
+                            .limit(carriageReturn.start())
+                            .filter(character -> character == '\n')
+                            .count();
+            diagnostics.add(
+                    Diagnostic.warning(
+                            "Unsupported line ending",
+                            source.name() + ", line " + line
+                                    + ": a carriage return without a line feed does not end the line. Save the file with LF or CRLF."));
+        }
     }
 
     private List<Path> list(Path directory) {

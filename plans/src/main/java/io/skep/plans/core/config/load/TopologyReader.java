@@ -24,6 +24,7 @@ import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.function.Functions;
@@ -51,6 +52,7 @@ public final class TopologyReader {
     private final Diagnostics diagnostics;
     private final List<SourceFile> files = new ArrayList<>();
     private List<Policy> policies = List.of();
+    private SensitiveValues sensitiveValues = new SensitiveValues();
     private Optional<ExpressionSession> expressionSession = Optional.empty();
     private SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
     private List<UnsetVariable> unsetVariables = List.of();
@@ -70,6 +72,11 @@ public final class TopologyReader {
     /** Returns the files read so far, so that diagnostics can quote their lines. */
     public List<SourceFile> files() {
         return List.copyOf(files);
+    }
+
+    /** Returns the sensitive values of the most recently loaded topology, even if it has errors. */
+    public SensitiveValues sensitiveValues() {
+        return sensitiveValues;
     }
 
     /** Returns the policies of the most recently loaded topology. */
@@ -194,6 +201,7 @@ public final class TopologyReader {
                 createEvaluation(directory, declarations, variableValues, modules, savedSources);
         Optional<Topology> topology = evaluation.evaluate(sources);
         policies = evaluation.policies();
+        sensitiveValues = evaluation.sensitiveValues();
         expressionSession = Optional.of(evaluation.expressionSession());
         validationErrors = evaluation.validationErrors();
         unsetVariables = UnsetVariable.findAll(declarations.variables(), variableValues.keySet());

@@ -4,6 +4,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.Scope;
@@ -32,6 +33,10 @@ public final class EvaluationState {
     public EvaluationState(Evaluator evaluator, Diagnostics diagnostics) {
         this.evaluator = evaluator;
         this.diagnostics = diagnostics;
+    }
+
+    public SensitiveValues sensitiveValues() {
+        return evaluator.sensitiveValues();
     }
 
     public Diagnostics diagnostics() {

@@ -1,0 +1,58 @@
+package io.skep.cli.operation;
+
+import io.skep.cli.session.CommandSession;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.plan.ExposedSecrets;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Masked;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Tells the user where values remain in clear after an apply has removed them from the current state. */
+final class EarlierCopies {
+    private EarlierCopies() {}
+
+    static List<Diagnostic> find(CommandSession session, Plan plan, ValueResolver resolver, State state) {
+        if (!ExposedSecrets.areRemovedBy(plan)) {
+            return List.of();
+        }
+        DeferredValues values = new DeferredValues(
+                resolver,
+                address -> state.resource(address).map(ResourceState::outputs).orElse(Entries.NONE));
+        Map<Address, Entries> specs = new TreeMap<>();
+        plan.desired().forEach((address, resource) -> specs.put(address, (Entries) values.unmask(resource.spec())));
+        Map<String, Value> outputs = new TreeMap<>(plan.outputs());
+        // Apply does not need the variables that only outputs use, so they may not be set.
+        outputs.replaceAll((_, output) -> output instanceof Masked ? Value.NOTHING : output);
+        BackendStateStore store = session.backend().store();
+        TreeSet<Long> serials = new TreeSet<>(Set.of(plan.serial()));
+        store.generations().list().stream()
+                .filter(generation -> generation
+                        .state()
+                        .filter(earlier ->
+                                !ExposedSecrets.in(earlier, specs, outputs).isEmpty())
+                        .isPresent())
+                .forEach(generation -> serials.add(generation.serial()));
+        String names = serials.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return List.of(Diagnostic.warning(
+                        "Earlier generations still hold sensitive values",
+                        "They are in clear in the snapshots and journals of "
+                                + (serials.size() == 1 ? "generation " : "generations ") + names + " in "
+                                + store.location()
+                                + ", until later runs replace those generations. They may also be in saved plans, logs of earlier runs, backups of the state, and old versions that the backend keeps.")
+                .withHint("Rotate the values. Run `" + session.skep().invocation()
+                        + " state generations` to list the generations."));
+    }
+}

@@ -1,0 +1,82 @@
+package io.skep.plans.core.plan;
+
+import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.diff.SecretMasking;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.State;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds values that a state holds in clear although they are sensitive, usually because they were marked later. */
+public final class ExposedSecrets {
+    private static final String SUMMARY = "Sensitive values in the state";
+
+    private ExposedSecrets() {}
+
+    /** Returns the resources and outputs of a state that hold one of the desired secrets in clear. */
+    public static List<String> in(State state, Map<Address, Entries> specs, Map<String, Value> outputs) {
+        Stream<String> resources = state.resources().values().stream()
+                .filter(stored -> exposes(stored, specs.getOrDefault(stored.address(), Entries.NONE)))
+                .map(stored -> stored.address().toString());
+        return Stream.concat(
+                        resources,
+                        state.outputs().entrySet().stream()
+                                .filter(output -> SecretMasking.exposes(
+                                        output.getValue(), outputs.getOrDefault(output.getKey(), Value.NOTHING)))
+                                .map(output -> "output." + output.getKey()))
+                .toList();
+    }
+
+    /** Returns whether applying a plan removes sensitive values from the state. */
+    public static boolean areRemovedBy(Plan plan) {
+        return plan.warnings().stream().anyMatch(warning -> warning.summary().equals(SUMMARY));
+    }
+
+    /**
+     * Warns about such values, and returns the entries that rewrite the resources which the plan does not change. A
+     * change stores the desired spec anyway.
+     */
+    static List<JournalEntry> plan(
+            PlanInputs inputs,
+            SortedMap<Address, Change> changes,
+            Map<String, Value> outputs,
+            Diagnostics diagnostics) {
+        Map<Address, Entries> specs = new TreeMap<>();
+        List<JournalEntry> entries = new ArrayList<>();
+        changes.forEach((address, change) -> inputs.desired(address).ifPresent(desired -> {
+            specs.put(address, desired.spec());
+            if (change instanceof Change.NoOp
+                    && inputs.stored(address)
+                            .filter(stored -> exposes(stored, desired.spec()))
+                            .isPresent()
+                    && inputs.observed(address) instanceof Observed.Present) {
+                entries.add(new JournalEntry.Settled(ResourceState.settled(
+                        address, desired.spec(), inputs.outputs(address), desired.dependencies())));
+            }
+        }));
+        List<String> exposed = in(inputs.state(), specs, outputs);
+        if (!exposed.isEmpty()) {
+            diagnostics.add(Diagnostic.warning(
+                            SUMMARY, "The state holds sensitive values in clear: " + String.join(", ", exposed) + ".")
+                    .withHint("Applying this plan replaces them with digests, which restarts nothing."));
+        }
+        return entries;
+    }
+
+    private static boolean exposes(ResourceState stored, Entries desired) {
+        return OpaqueValues.containsSecret(desired) && SecretMasking.exposes(stored.spec(), desired);
+    }
+}
