@@ -16,6 +16,7 @@ import io.skep.swarm.cluster.DefaultLogging;
 import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
+import io.skep.swarm.impact.PlacementWarnings;
 import io.skep.swarm.legacy.LegacyType;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
@@ -43,7 +44,6 @@ import io.skep.swarm.rules.RequireManagerUnlock;
 import io.skep.swarm.rules.RequireQuorum;
 import io.skep.swarm.rules.SettingsAfterNodes;
 import io.skep.swarm.rules.StartFirstNeedsCapacity;
-import io.skep.swarm.rules.StrandedVolumeWarning;
 import io.skep.swarm.rules.SubnetCapacity;
 import io.skep.swarm.rules.TokensAfterJoins;
 import io.skep.swarm.rules.WorkersBeforeServices;
@@ -110,7 +110,7 @@ public final class SwarmTypes {
                 new ForbidSwarmReplacement(),
                 new RequireQuorum(),
                 new ManualDrainWarning(),
-                new StrandedVolumeWarning(),
+                new PlacementWarnings(),
                 new StartFirstNeedsCapacity(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),

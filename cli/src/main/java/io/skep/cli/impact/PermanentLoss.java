@@ -6,19 +6,22 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.cluster.DissolveSwarm;
+import io.skep.swarm.impact.ServiceImpact;
+import io.skep.swarm.impact.SwarmImpact;
 import io.skep.swarm.secret.RemoveContent;
-import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.volume.RemoveVolume;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Something that a plan destroys and that applying the previous topology would not bring back.
  *
  * @param address the destroyed resource, or for {@link Kind#LOCAL_VOLUMES} the service that mounts the volumes
- * @param volumes the names of the local volumes
+ * @param volumes the names of the local volumes, and the paths of the bind mounts
  */
 public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
 
@@ -40,22 +43,22 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         volumes = List.copyOf(volumes);
     }
 
-    static List<PermanentLoss> of(PlanIndex index) {
+    static List<PermanentLoss> of(PlanIndex index, SwarmImpact swarm) {
         List<PermanentLoss> losses = new ArrayList<>();
         for (PlannedStep planned : index.plan().steps()) {
             kindLostBy(PlanIndex.unwrap(planned))
                     .ifPresent(
                             kind -> losses.add(new PermanentLoss(planned.step().address(), kind, List.of())));
         }
-        List<Address> destroyedNodes = losses.stream()
+        Set<Address> destroyedHosts = losses.stream()
                 .filter(loss -> loss.kind() == Kind.HOST)
-                .map(loss -> loss.address().as("node"))
-                .toList();
-        for (Address service : index.addresses("service")) {
-            LocalVolumes volumes = LocalVolumes.of(index.before(service));
-            if (!volumes.isEmpty()
-                    && !index.possibleNodes(service, destroyedNodes).isEmpty()) {
-                losses.add(new PermanentLoss(service, Kind.LOCAL_VOLUMES, volumes.names()));
+                .map(loss -> loss.address().withoutDeposedSuffix())
+                .collect(Collectors.toSet());
+        for (ServiceImpact service : swarm.services()) {
+            if (service.destroyedHosts().stream()
+                    .map(Address::withoutDeposedSuffix)
+                    .anyMatch(destroyedHosts::contains)) {
+                losses.add(new PermanentLoss(service.service(), Kind.LOCAL_VOLUMES, service.volumes()));
             }
         }
         losses.sort(Comparator.comparing(PermanentLoss::kind).thenComparing(PermanentLoss::address));

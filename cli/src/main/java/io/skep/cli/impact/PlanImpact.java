@@ -2,15 +2,16 @@ package io.skep.cli.impact;
 
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.impact.ServiceImpact;
+import io.skep.swarm.impact.SwarmImpact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What applying a plan does to a running cluster, derived from the plan's steps and their order. Nothing of it is
- * stored, so it is available for saved plans of every format.
+ * What applying a plan does to a running cluster, derived from the plan's steps, their order and its forecast
+ * for the services. For a plan that was saved without a forecast, one is made from its changes.
  *
  * @param drains the drained nodes in batches; the nodes of one batch may be out of service together
  * @param undrainedRestarts the hosts whose engine stops although no step drains it
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 public record PlanImpact(
         List<List<Drain>> drains,
         List<Address> undrainedRestarts,
-        List<ServiceImpact> services,
+        SwarmImpact swarm,
         Optional<QuorumMargin> quorum,
         List<PermanentLoss> losses) {
 
@@ -41,7 +42,7 @@ public record PlanImpact(
     public PlanImpact {
         drains = drains.stream().map(List::copyOf).toList();
         undrainedRestarts = List.copyOf(undrainedRestarts);
-        services = List.copyOf(services);
+
         losses = List.copyOf(losses);
     }
 
@@ -58,21 +59,42 @@ public record PlanImpact(
                 .distinct()
                 .sorted()
                 .toList();
-        Set<Address> interrupted = new TreeSet<>(drained);
-        undrained.stream().map(host -> host.as("node")).forEach(interrupted::add);
-        return new PlanImpact(
-                drains,
-                undrained,
-                ServiceImpact.of(index, interrupted),
-                QuorumMargin.of(index),
-                PermanentLoss.of(index));
+        SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
+        return new PlanImpact(drains, undrained, swarm, QuorumMargin.of(index), PermanentLoss.of(index, swarm));
+    }
+
+    /** Returns the services whose tasks may stop. */
+    public List<ServiceImpact> services() {
+        return swarm.services().stream()
+                .filter(service -> !service.effects().isEmpty())
+                .toList();
+    }
+
+    /** Returns the services that may be parted from data that stays on a node, except those whose data may be lost. */
+    public List<ServiceImpact> leavingData() {
+
+        return swarm.services().stream()
+                .filter(service -> !service.leftBehind().isEmpty())
+                .filter(service ->
+                        losses.stream().noneMatch(loss -> loss.address().equals(service.service())))
+                .toList();
+    }
+
+    /** Returns the services that need more tasks than the nodes can run after the apply. */
+    public List<Address> unplaceable() {
+        return swarm.services().stream()
+                .filter(ServiceImpact::unplaceable)
+                .map(ServiceImpact::service)
+                .toList();
     }
 
     /** Returns whether the plan interrupts nothing, loses nothing and never lowers the quorum margin. */
     public boolean isEmpty() {
         return drains.isEmpty()
                 && undrainedRestarts.isEmpty()
-                && services.isEmpty()
+                && services().isEmpty()
+                && leavingData().isEmpty()
+                && swarm.complete()
                 && losses.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }

@@ -114,8 +114,11 @@ public final class ClusterCopy implements AutoCloseable {
     /**
      * Starts an empty copy, and returns the context for operations on it. The context has no access to the real state,
      * the environment, sensitive variables or registry credentials.
+     *
+     * @param standIn whether simulated hosts stand in for real ones, whose architecture and size they do not have
      */
-    OperationContext create(OperationContext real, Components components, boolean simulated, EventListener listener)
+    OperationContext create(
+            OperationContext real, Components components, boolean simulated, boolean standIn, EventListener listener)
             throws RemoteException, InterruptedException {
         try {
             Files.createDirectories(dataDirectory());
@@ -131,6 +134,9 @@ public final class ClusterCopy implements AutoCloseable {
         HostConnections hosts;
         if (simulated) {
             SimulatedFleet fleet = SimulatedFleet.inMemory(dataDirectory(), clock, Fate.KIND);
+            if (standIn) {
+                fleet.omitHardware();
+            }
             closers.push(fleet::close);
             hosts = new SimulatedConnections(fleet);
         } else {

@@ -11,14 +11,20 @@ import io.skep.swarm.build.ImageType;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.service.placement.Constraint;
+import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.NetworkMapper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the real cluster's resources into those of the copy. The same resource always gives the same result. */
 final class CopyAdapter {
@@ -38,6 +44,10 @@ final class CopyAdapter {
             HookType.KIND);
     /** The kinds that run containers or storage plug-ins which lab hosts could not keep away from real systems. */
     private static final Set<String> SIMULATED_KINDS = Set.of("volume", "config_network", "legacy_swarm");
+
+    /** The constraint keys that identify a node, each with the output that has the real node's value. */
+    private static final Map<String, String> NODE_IDENTITIES =
+            Map.of("node.id", "node_id", "node.ip", "address", "node.hostname", "hostname");
 
     private static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "bridge", "none");
 
@@ -104,6 +114,7 @@ final class CopyAdapter {
                         "data_path_addr");
             case "swarm", "tls" ->
                 differences.remove(address, spec, "The copy has a CA of its own.", "ca", "external_ca");
+            case "service" -> service(address, spec);
             case HookType.KIND -> {
                 differences.add(address, "Hooks do not run.");
                 yield Hooks.disable(spec);
@@ -115,6 +126,57 @@ final class CopyAdapter {
                         ? adapted
                         : new LabAdapter(address, differences)
                                 .adapt(adapted, change.hasDriver(address.as("host"), "lab")));
+    }
+
+    /** Points constraints that name a real node at its copy, and records the placement that the copy cannot try. */
+    private Entries service(Address address, Entries real) {
+        Placement placement = Placement.of(real);
+        Entries reservations = Values.entriesOf(Values.entriesOf(real, "resources"), "reservations");
+        boolean needsHardware = placement.claim().reserves()
+                || !placement.platforms().isEmpty()
+                || placement.constraints().stream()
+                        .anyMatch(constraint -> constraint.key().equalsIgnoreCase("node.platform.arch"));
+        if (simulated
+                && ((needsHardware && !change.isSimulated())
+                        || !Values.entriesOf(reservations, "generic").entries().isEmpty())) {
+            differences.add(address, "Placement by architecture or by reserved resources is not tried.");
+        }
+        if (!(real.get("constraints") instanceof Value.Items(List<Value> constraints))) {
+            return real;
+        }
+        return real.with(
+                "constraints",
+                new Value.Items(constraints.stream()
+                        .flatMap(value -> value instanceof Value.Text(String text)
+                                ? Constraint.parse(text)
+                                        .map(constraint -> forCopy(address, constraint, value))
+                                        .orElse(Stream.of(value))
+                                : Stream.of(value))
+                        .toList()));
+    }
+
+    private Stream<Value> forCopy(Address service, Constraint constraint, Value original) {
+        String key = constraint.key().toLowerCase(Locale.ROOT);
+        String output = NODE_IDENTITIES.get(key);
+        if (output == null) {
+            return Stream.of(original);
+        }
+        Optional<String> host = change.state().resources().values().stream()
+                .filter(stored -> stored.address().kind().equals("node"))
+                .filter(node -> Values.textOf(node.outputs(), output)
+                        .filter(constraint.expected()::equalsIgnoreCase)
+                        .isPresent())
+                .flatMap(node -> change.state().resource(node.address().as("host")).stream())
+                .flatMap(stored -> Values.textOf(stored.spec(), "name").stream())
+                .findFirst();
+        if (host.isEmpty() && key.equals("node.ip")) {
+            differences.add(service, "Placement by address range is left out.");
+            return Stream.empty();
+        }
+        return Stream.of(host.filter(name -> !name.equalsIgnoreCase(constraint.expected()))
+                .<Value>map(
+                        name -> Values.text(new Constraint("node.hostname", constraint.mustEqual(), name).toString()))
+                .orElse(original));
     }
 
     /** A reference to a resource that the copy does not have, such as an image that is not rebuilt, keeps its real value. */

@@ -111,7 +111,7 @@ public final class Rehearsal {
 
     private OperationContext createCopy() throws RemoteException, InterruptedException {
         try {
-            return copy.create(real, components, simulated, event -> listener.onEvent(event));
+            return copy.create(real, components, simulated, !change.isSimulated(), event -> listener.onEvent(event));
         } catch (DriverUnavailableException e) {
             throw new UserError(
                     e.getMessage() + "\nTo rehearse without Docker Engine, run `skep rehearse -simulated`.", e);

@@ -123,6 +123,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return machines;
     }
 
+    /** Makes the hosts stand in for machines of unknown hardware: every architecture and reservation fits them. */
+    public void omitHardware() {
+        swarms.omitHardware();
+    }
+
     /** Returns the names of the existing hosts, in creation order. */
     public List<String> names() {
         return machines.all().stream()

@@ -2,6 +2,7 @@ package io.skep.cli.simulation;
 
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.remote.Command;
+import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.fake.FakeEngine;
 import java.time.Instant;
@@ -23,6 +24,7 @@ final class SimulatedHost {
         this.computer = computer;
         this.engine = engine;
         this.poweredOff = machine.isOff();
+        engine.readsLabelsFrom(computer::engineLabels);
         updateHeartbeat();
     }
 
@@ -67,6 +69,7 @@ final class SimulatedHost {
     void setPoweredOff(boolean off) {
         if (off != poweredOff) {
             poweredOff = off;
+            engine.stopTasks();
             updateHeartbeat();
         }
     }
@@ -98,6 +101,10 @@ final class SimulatedHost {
     void afterCommand(Command command) {
         if (command.line().contains("systemctl restart docker")) {
             restartEngine();
+        } else if (command.line().contains("systemctl reload docker")) {
+            engine.reload();
+        } else if (command.line().equals(SystemPatches.REBOOT.line())) {
+            engine.stopTasks();
         }
         updateHeartbeat();
     }

@@ -54,6 +54,7 @@ final class TestSandbox implements AutoCloseable {
             throw new UncheckedIOException("cannot create a temporary directory for the simulation", e);
         }
         this.fleet = SimulatedFleet.inMemory(dataDirectory(), clock, faults);
+        fleet.omitHardware();
         this.components = realComponents.simulateAllHosts(fleet);
         this.stateStore = new LocalStateStore(dataDirectory(), components.types(), clock);
     }

@@ -146,7 +146,7 @@ class BuiltImagesTest {
 
         assertThat(output)
                 .containsOnlyOnce("service.web")
-                .containsPattern("service.web +\\(only tasks on those nodes\\)")
+                .containsPattern("service.web +\\(tasks on nodes that go out of service\\)")
                 .doesNotContain("Build image");
         assertThat(images(fleet, "w-1")).containsExactly(deployed(fleet));
         assertConverged(fleet);

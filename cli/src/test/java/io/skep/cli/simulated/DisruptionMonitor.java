@@ -55,7 +55,10 @@ public final class DisruptionMonitor {
     }
 
     private boolean isDesiredNode(String host) {
-        return desired.map(shape -> shape.hosts().get(host))
+        // A node that the topology pauses or drains is out of service at the user's request.
+        return desired.filter(shape -> shape.setting("availability-" + host).isEmpty()
+                        && !shape.planOptions().isDestroy())
+                .map(shape -> shape.hosts().get(host))
                 .filter(role -> role.equals("manager") || role.equals("worker"))
                 .isPresent();
     }

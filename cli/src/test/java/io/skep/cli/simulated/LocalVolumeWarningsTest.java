@@ -59,7 +59,7 @@ class LocalVolumeWarningsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            constraints = ["node.role==worker"]          | 27.5      | 28.5      | Local volume data will be left behind
+            constraints = ["node.role==worker"]          | 27.5      | 28.5      | Local volume data may be left behind
             constraints = ["node.labels.slot==s0"]       | 27.5      | 28.5      |
             mode = "global"                              | 27.5      | 28.5      |
             constraints = ["node.hostname==w-0"]         | debian-12 | debian-13 | A volume's data may be lost
@@ -82,16 +82,15 @@ class LocalVolumeWarningsTest {
         }
     }
 
-    /** Simulated nodes report no engine labels and no platform, so these services exist but never get a task. */
     @ParameterizedTest
     @CsvSource({"engine.labels.disk==ssd, true", "engine.labels.disk==tape, false", "node.platform.os==linux, true"})
     void constraints_on_the_engine_and_the_platform_count_too(String constraint, boolean warns) throws IOException {
         String topology = TOPOLOGY.formatted("constraints = [\"" + constraint + "\"]", "");
         Files.writeString(directory.resolve("main.hcl"), topology);
-        assertThat(run("apply", "-auto-approve").exit()).isEqualTo(11);
+        assertThat(run("apply", "-auto-approve").exit()).isEqualTo(warns ? 0 : 11);
         Files.writeString(directory.resolve("main.hcl"), topology.replace("27.5", "28.5"));
 
-        assertThat(runSuccessfully("plan").contains("Local volume data will be left behind"))
+        assertThat(runSuccessfully("plan").contains("Local volume data may be left behind"))
                 .isEqualTo(warns);
     }
 

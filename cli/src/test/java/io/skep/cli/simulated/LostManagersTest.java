@@ -60,6 +60,22 @@ class LostManagersTest {
     }
 
     @Test
+    void the_preview_of_a_recovery_names_the_services_that_may_restart_and_their_data() throws IOException {
+        Files.writeString(directory.resolve("db.hcl"), """
+                service "db" {
+                  image = "db:1"
+                  mount { source = "data"  target = "/data" }
+                }
+                """);
+        runExpecting(0, "apply", "-auto-approve");
+        world.vanish("m-1");
+        world.vanish("m-2");
+
+        assertThat(runExpecting(8, "swarm", "recover"))
+                .contains("Every task on m-0 stops", "on a manager: db, web.", "Local volume data may be left behind");
+    }
+
+    @Test
     void an_ordinary_plan_does_not_recreate_managers_whose_hosts_are_missing() throws Exception {
         world.vanish("m-1");
         world.vanish("m-2");

@@ -91,10 +91,12 @@ class PlanImpactTest {
                     5. bravo  (engine restart)
                     6. charlie  (engine restart)
                     7. alpha  (engine restart)
-                  Services that restart or stop:
-                    service.admin, service.db, service.web  (only tasks on those nodes)
+                  Services that may restart or stop:
+                    service.admin, service.db, service.web  (tasks on nodes that go out of service)
+                  Data that may be left behind on a node:
+                    service.db: data  (a new task may start without it)
                   Lowest quorum margin is 0 (2 of 3 managers reachable; no other manager may fail):
-                """, "on bravo  (down from 1 at this step)\n  Nothing is lost for good.\n\nPlan: 0 to add");
+                """, "on bravo  (down from 1 at this step)\n\nPlan: 0 to add");
 
         JsonNode impact =
                 JsonMapper.shared().readTree(run("show", "-json", "next.plan")).path("impact");
@@ -173,8 +175,8 @@ class PlanImpactTest {
     void removing_a_worker_loses_its_disks_and_local_volumes() throws IOException {
         assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5"))).contains("""
                     1. worker-5  (removal)
-                  Services that restart or stop:
-                    service.db, service.web  (only tasks on those nodes)
+                  Services that may restart or stop:
+                    service.db, service.web  (tasks on nodes that go out of service)
                   Lowest quorum margin is 1 (3 of 3 managers reachable; 1 more may fail).
                   Lost for good:
                     host.worker[5]  (the machine and its disks)
@@ -192,7 +194,7 @@ class PlanImpactTest {
                 .contains("""
                             service.admin  (replaced, and down in between)
                             service.web  (rolling update: image)
-                            service.db  (only tasks that break the new constraints)
+                            service.db  (tasks on nodes that no longer meet the constraints)
                         """);
     }
 

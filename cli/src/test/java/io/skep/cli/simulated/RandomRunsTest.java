@@ -70,6 +70,11 @@ class RandomRunsTest {
         runSeries(new Series("mistaken", MisconfigurationScenarios::scenario, Math.ceilDiv(RUNS, 15)));
     }
 
+    @Test
+    void invariants_hold_while_the_placement_of_tasks_changes() throws Exception {
+        runSeries(new Series("placing", PlacementScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
     private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}
 
     private void runSeries(Series series) throws Exception {

@@ -112,7 +112,7 @@ class ServiceMistakesTest {
         assertThat(run(0, topology, "apply", "-auto-approve")).doesNotContain("left behind");
 
         assertThat(run(0, topology.replace("1400", "1300"), "plan"))
-                .containsOnlyOnce("Local volume data will be left behind")
+                .containsOnlyOnce("Local volume data may be left behind")
                 .contains("service.db (main.hcl:12:1) uses the local volume \"data\"");
     }
 

@@ -1,5 +1,6 @@
 package io.skep.cli.simulated;
 
+import io.skep.plans.core.model.PlanOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +71,32 @@ public record TopologyShape(
         }
     }
 
-    /** Returns a copy with the given setting added or replaced. */
+    /** Returns a copy with the given setting added or replaced, or removed if the value is empty. */
     TopologyShape with(String name, String value) {
         TreeMap<String, String> newSettings = new TreeMap<>(settings);
         newSettings.put(name, value);
+        newSettings.values().removeIf(String::isEmpty);
         return new TopologyShape(hosts, services, newSettings);
+    }
+
+    /** Returns a copy in which a service has the given number of replicas, or is {@code global}. */
+    TopologyShape withService(String name, String size) {
+        TreeMap<String, String> newServices = new TreeMap<>(services);
+        newServices.put(name, size);
+        return new TopologyShape(hosts, newServices, settings);
+    }
+
+    /** Returns a setting, or an empty string if it is not set. */
+    String setting(String name) {
+        return settings.getOrDefault(name, "");
+    }
+
+    /** Returns the options that the settings {@code target} and {@code destroy} stand for. */
+    public PlanOptions planOptions() {
+        return new PlanOptions(
+                settings.containsKey("target") ? List.of(setting("target")) : List.of(),
+                settings.containsKey("destroy"),
+                false);
     }
 
     /** Returns the number of managers. */
@@ -122,11 +144,16 @@ public record TopologyShape(
             text.append("host \"%s\" {\n  driver \"simulated\" {%s}\n"
                     .formatted(name, renderSetting("image", "image-" + role)));
             if (!role.equals("bare")) {
-                text.append("  engine { profile = engine.all }\n");
+                text.append("  engine { profile = engine.all %s}\n"
+                        .formatted(render(" labels = { disk = \"%s\" } ", "disk-" + name)));
             }
             if (role.equals("manager") || role.equals("worker")) {
                 text.append("  swarm { role = \"%s\" %s}\n"
-                        .formatted(role, renderSetting("data_path_addr", "data_path-" + role)));
+                        .formatted(
+                                role,
+                                renderSetting("data_path_addr", "data_path-" + role)
+                                        + renderSetting("availability", "availability-" + name)
+                                        + render(" labels = { tier = \"%s\" } ", "tier-" + name)));
             }
             text.append("}\n");
         });
@@ -156,11 +183,25 @@ public record TopologyShape(
     }
 
     private String renderSetting(String attribute, String key) {
-        return settings.containsKey(key) ? " %s = \"%s\" ".formatted(attribute, settings.get(key)) : "";
+        return render(" " + attribute + " = \"%s\" ", key);
+    }
+
+    /** Returns the template with the value of a setting in it, or nothing if it is not set. */
+    private String render(String template, String key) {
+        return settings.containsKey(key) ? template.replace("%s", setting(key)) : "";
     }
 
     private String renderService(String name, String size) {
-        List<String> lines = new ArrayList<>(List.of("image = \"img:1\"", "networks = [network.front]"));
+        List<String> lines = new ArrayList<>(List.of(
+                "image = \"img:" + settings.getOrDefault("tag-" + name, "1") + "\"", "networks = [network.front]"));
+        String mountType = setting("volume-" + name).startsWith("/") ? "bind" : "volume";
+        lines.add(render("constraints = [\"%s\"]", "where-" + name));
+        lines.add(render(
+                "mount { type = \"" + mountType + "\"  source = \"%s\"  target = \"/data\" }", "volume-" + name));
+        lines.add(render("port { target = 80  published = %s  mode = \"host\" }", "port-" + name));
+        lines.add(render("resources {\n reservations { memory = \"%s\" }\n}", "memory-" + name));
+        lines.add(size.equals("global") ? "" : render("max_per_node = %s", "max-" + name));
+        lines.removeIf(String::isEmpty);
         lines.add(size.equals("global") ? "mode = \"global\"" : "replicas = " + size);
         if (settings.containsKey("order") && !size.equals("global")) {
             lines.add("update { order = \"%s\" }".formatted(settings.get("order")));

@@ -74,6 +74,16 @@ class InvariantViolationsTest {
     }
 
     @Test
+    void detects_a_moved_task_that_the_impact_does_not_name() throws InterruptedException {
+        String shape = APPLY.argument() + " +db=1 :volume-db=data :where-db=node.labels.tier==a";
+        assertThat(violatedInvariants(harness.perform(Operation.apply(TopologyShape.parse(shape + " :tier-delta=a")))))
+                .isEmpty();
+        harness.perform(Operation.apply(TopologyShape.parse(shape + " :tier-bravo=a")));
+        // The first plan stands in for one that foresees nothing.
+        assertThat(violatedInvariants(successfulRun)).contains("ImpactIsUpperBound");
+    }
+
+    @Test
     void detects_an_apply_that_fails_after_a_drain_without_any_fault() throws InterruptedException {
         RunResult failed = new RunResult(
                 APPLY,

@@ -203,7 +203,8 @@ public final class SimulationHarness implements AutoCloseable {
     public RunResult perform(Operation operation) throws InterruptedException {
         switch (operation.verb()) {
             case "apply" -> {
-                return runProcess(operation, TopologyShape.parse(operation.argument()), PlanOptions.DEFAULT);
+                TopologyShape shape = TopologyShape.parse(operation.argument());
+                return runProcess(operation, shape, shape.planOptions());
             }
             case "destroy" -> {
                 return runProcess(operation, EMPTY_SHAPE, PlanOptions.DESTROY);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -63,6 +64,11 @@ public final class SimulatedComputer {
     /** Returns whether the host's engine is running. */
     public synchronized boolean isEngineRunning() {
         return engine.isRunning();
+    }
+
+    /** Returns the labels in the engine's configuration file. */
+    public synchronized Map<String, String> engineLabels() {
+        return engine.labels();
     }
 
     /** Stops the engine, as if it had crashed. */

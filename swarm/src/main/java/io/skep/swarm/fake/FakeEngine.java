@@ -6,6 +6,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.NodeIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Simulates a host with a Docker Engine in memory. It serves the Engine API through {@link #dial} like a real engine,
@@ -45,6 +48,8 @@ public final class FakeEngine implements Connection {
     private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, CommandResult> answers = new ConcurrentHashMap<>();
     private final Map<String, Runnable> sideEffects = new ConcurrentHashMap<>();
+    private final FakeSwarms swarms;
+    private volatile Supplier<Map<String, String>> labels = Map::of;
     private volatile boolean silent;
     private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
@@ -63,6 +68,7 @@ public final class FakeEngine implements Connection {
     public FakeEngine(String name, String address, FakeSwarms swarms) {
         this.name = name;
         this.address = address;
+        this.swarms = swarms;
         this.recordsRequests = swarms == SHARED;
         this.routes = new FakeRoutes(this, swarms);
         swarms.restore(this, member());
@@ -88,9 +94,38 @@ public final class FakeEngine implements Connection {
         member().markDirty();
     }
 
-    /** Restarts the engine. A manager of an autolocked swarm is locked afterward. */
+    /** Restarts the engine, which stops its tasks. A manager of an autolocked swarm is locked afterward. */
     public void restart() {
+        stopTasks();
+        reload();
         member().restart();
+    }
+
+    /** Stops the engine's tasks, as a reboot does. */
+    public void stopTasks() {
+        Optional.ofNullable(swarm()).ifPresent(swarm -> swarm.stopTasksOn(member().nodeId()));
+    }
+
+    /** Makes the engine read its labels again, and report them to its swarm. */
+    public void reload() {
+        Optional.ofNullable(swarm()).ifPresent(swarm -> swarm.describe(member().nodeId()));
+    }
+
+    /** Sets where the engine reads its labels when it joins a swarm, reloads or restarts. */
+    public void readsLabelsFrom(Supplier<Map<String, String>> source) {
+        labels = source;
+    }
+
+    /** Returns what the engine tells its swarm about its labels and its hardware. */
+    ObjectNode description() {
+        ObjectNode description = EngineJson.object();
+        labels.get().forEach(description.putObject("Engine").putObject("Labels")::put);
+        ObjectNode platform = description.putObject("Platform").put("OS", "linux");
+        if (swarms.hasHardware()) {
+            platform.put("Architecture", "x86_64");
+            description.putObject("Resources").put("NanoCPUs", 4_000_000_000L).put("MemoryBytes", 8L << 30);
+        }
+        return description;
     }
 
     /** Returns how far the host's clock is ahead. A negative duration means that it is behind. */

@@ -3,11 +3,17 @@ package io.skep.swarm.fake;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,6 +31,9 @@ final class FakeStore {
      */
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 
+    private final Map<String, SortedMap<String, ObjectNode>> tasksByService = new HashMap<>();
+    private final Set<String> savedTasks = new HashSet<>();
+    private final SortedSet<String> changedServices = new TreeSet<>();
     private final SimulationStore storage;
     private final String prefix;
     private int revision;
@@ -39,6 +48,9 @@ final class FakeStore {
                 ObjectNode object = (ObjectNode) EngineJson.parse(text);
                 objectsOfKind(segments[2]).put(segments[3], object);
                 index(segments[2], object);
+                if (segments[2].equals("tasks")) {
+                    savedTasks.add(segments[3]);
+                }
                 revision =
                         Math.max(revision, object.path("Version").path("Index").asInt(0));
             }
@@ -70,7 +82,44 @@ final class FakeStore {
     List<ObjectNode> candidates(String kind, JsonNode filters) {
         boolean forManagers = kind.equals("nodes")
                 && filters.path("role").equals(EngineJson.array().add("manager"));
+        if (kind.equals("tasks") && filters.path("service").size() == 1) {
+            return tasksOf(filters.path("service").path(0).asString(""));
+        }
         return forManagers ? new ArrayList<>(managers.values()) : list(kind);
+    }
+
+    /** Returns the tasks of a service, oldest first. */
+    List<ObjectNode> tasksOf(String serviceId) {
+        return new ArrayList<>(tasksByService
+                .getOrDefault(serviceId, Collections.emptySortedMap())
+                .values());
+    }
+
+    /** Returns the IDs of the services that changed since the last call, or whose tasks did. */
+    SortedSet<String> pollChangedServices() {
+        SortedSet<String> changed = new TreeSet<>(changedServices);
+        changedServices.clear();
+        return changed;
+    }
+
+    /**
+     * Records a new status of a task.
+     *
+     * @param lasting whether the next process needs the task. It does not need a slot's history.
+     */
+    void saveTask(ObjectNode task, boolean lasting) {
+        changedServices.add(task.path("ServiceID").asString(""));
+        String key = prefix + "tasks/" + idOf(task);
+        if (lasting) {
+            savedTasks.add(idOf(task));
+            storage.put(key, () -> EngineJson.write(task));
+        } else if (savedTasks.remove(idOf(task))) {
+            storage.remove(key);
+        }
+    }
+
+    Optional<ObjectNode> findById(String kind, String id) {
+        return Optional.ofNullable(objectsOfKind(kind).get(id));
     }
 
     /** Finds an object by ID, or else by name. */
@@ -87,6 +136,7 @@ final class FakeStore {
 
     void update(String kind, String id, Consumer<ObjectNode> change) {
         ObjectNode object = find(kind, id).orElseThrow();
+        unindex(kind, object);
         change.accept(object);
         commit(kind, object);
     }
@@ -103,10 +153,18 @@ final class FakeStore {
     }
 
     void remove(String kind, String id) {
-        objectsOfKind(kind).remove(id);
+        ObjectNode removed = objectsOfKind(kind).remove(id);
         managers.remove(id);
         revision++;
-        storage.remove(prefix + kind + "/" + id);
+        if (kind.equals("services")) {
+            changedServices.add(id);
+        }
+        if (removed != null && kind.equals("tasks")) {
+            unindex(kind, removed);
+            saveTask(removed, false);
+        } else {
+            storage.remove(prefix + kind + "/" + id);
+        }
     }
 
     private Map<String, ObjectNode> objectsOfKind(String kind) {
@@ -114,7 +172,13 @@ final class FakeStore {
     }
 
     private void index(String kind, ObjectNode object) {
-        if (kind.equals("nodes")
+        if (kind.equals("tasks")) {
+            String serviceId = object.path("ServiceID").asString("");
+            tasksByService.computeIfAbsent(serviceId, _ -> new TreeMap<>()).put(idOf(object), object);
+            changedServices.add(serviceId);
+        } else if (kind.equals("services")) {
+            changedServices.add(idOf(object));
+        } else if (kind.equals("nodes")
                 && object.path("Spec").path("Role").asString("").equals("manager")) {
             managers.put(idOf(object), object);
         } else {
@@ -122,10 +186,18 @@ final class FakeStore {
         }
     }
 
+    private void unindex(String kind, ObjectNode object) {
+        if (kind.equals("tasks")) {
+            tasksByService
+                    .getOrDefault(object.path("ServiceID").asString(""), new TreeMap<>())
+                    .remove(idOf(object));
+        }
+    }
+
     private void commit(String kind, ObjectNode object) {
         index(kind, object);
         object.set("Version", EngineJson.object().put("Index", ++revision));
-        // Tasks are not saved, because they are recreated from their services.
+        // A task is saved once it has a status.
         if (!kind.equals("tasks")) {
             storage.put(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
         }

@@ -29,7 +29,7 @@ public final class FakeSwarm {
     private final FakeLogs logs;
     private final FakeRaft raft;
     private int remainingUnknownListings;
-    private int reconciledRevision = -1;
+    private boolean imagesChanged;
 
     /** Creates a swarm from the body of an init request and a store with its objects. */
     FakeSwarm(String id, ObjectNode init, FakeStore store, Runnable save) {
@@ -135,7 +135,7 @@ public final class FakeSwarm {
     /** Makes an image unavailable on every node. */
     public synchronized void lacks(String image) {
         tasks.markImageMissing(image);
-        reconciledRevision = -1;
+        imagesChanged = true;
     }
 
     /** Makes the scheduler place tasks on the given node whenever that node is eligible. */
@@ -146,7 +146,7 @@ public final class FakeSwarm {
     /** Makes an image available on every node again. */
     public synchronized void has(String image) {
         tasks.markImageAvailable(image);
-        reconciledRevision = -1;
+        imagesChanged = true;
     }
 
     /** Makes the given number of node listings show every node as unknown, as after a leader election. */
@@ -240,10 +240,7 @@ public final class FakeSwarm {
         ObjectNode nodeSpec = EngineJson.object().put("Role", role).put("Availability", availability);
         nodeSpec.set("Labels", EngineJson.object());
         node.set("Spec", nodeSpec);
-        node.set("Description", EngineJson.object().put("Hostname", engine.name()));
-        node.withObject("/Description/Resources")
-                .put("NanoCPUs", 4_000_000_000L)
-                .put("MemoryBytes", 8L << 30);
+        node.set("Description", engine.description().put("Hostname", engine.name()));
         node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
         String nodeId = store.add("nodes", "node" + id, node);
         attach(engine, nodeId);
@@ -268,10 +265,52 @@ public final class FakeSwarm {
                     500,
                     "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.");
         }
-        if (reconciledRevision != store.revision() || raft.pollMembershipChanged()) {
-            reconciledRevision = store.revision();
-            tasks.reconcile();
+        reconcile();
+        FakeResponse response = route(method, path, query, body);
+        if (!method.equals("GET")) {
+            reconcile();
         }
+        return response;
+    }
+
+    /** Lets the swarm react to what has changed, as a real one does without being asked. Needs a leader. */
+    public synchronized void reconcile() {
+        if (!hasLeader()) {
+            return;
+        }
+        boolean nodesChanged = raft.pollMembershipChanged();
+        if (nodesChanged) {
+            // Earlier releases saved nodes without a platform and without engine labels.
+            store.list("nodes").stream()
+                    .filter(node -> !node.path("Description").has("Platform"))
+                    .forEach(node -> describe(FakeStore.idOf(node)));
+        }
+        tasks.reconcile(nodesChanged || imagesChanged);
+        imagesChanged = false;
+    }
+
+    /** Updates a node with what its engine now reports about itself. */
+    synchronized void describe(String nodeId) {
+        Optional.ofNullable(engines.get(nodeId))
+                .map(FakeEngine::description)
+                .ifPresent(description -> store.findById("nodes", nodeId)
+                        .filter(node -> !description
+                                .propertyStream()
+                                .allMatch(field -> EngineJson.isEquivalent(
+                                        field.getValue(),
+                                        node.path("Description").path(field.getKey()))))
+                        .ifPresent(_ -> byHand(
+                                "nodes",
+                                nodeId,
+                                node -> node.withObject("/Description").setAll(description))));
+    }
+
+    /** Stops the tasks on a node whose engine restarts. */
+    synchronized void stopTasksOn(String nodeId) {
+        tasks.stopOn(nodeId);
+    }
+
+    private FakeResponse route(String method, String path, Map<String, String> query, JsonNode body) {
         String[] parts = path.substring(1).split("/");
         return switch (parts[0]) {
             case "swarm" -> handleClusterRequest(method + " " + String.join("/", parts), query, body);
@@ -318,7 +357,9 @@ public final class FakeSwarm {
             case "GET" -> FakeResponse.ok(found);
             case "DELETE" -> handleRemove(kind, objectId, found, query.containsKey("force"));
             default -> {
-                raft.markDirty(objectId);
+                if (kind.equals("nodes")) {
+                    raft.markDirty(objectId);
+                }
                 yield store.updateSpec(kind, objectId, query.getOrDefault("version", ""), body);
             }
         };

@@ -28,6 +28,7 @@ public final class FakeSwarms {
     private final SortedMap<String, String> saved;
     private final Map<String, FakeSwarm> byId = new ConcurrentHashMap<>();
     private int lastId;
+    private volatile boolean hasHardware = true;
 
     /** Creates an empty simulation that is not saved. */
     public FakeSwarms() {
@@ -51,6 +52,18 @@ public final class FakeSwarms {
                                 new FakeStore(saved, storage, SWARM_PREFIX + id)));
             }
         });
+    }
+
+    /**
+     * Makes new nodes report no architecture and no resources, so that they fit every platform and reservation. That
+     * suits nodes that stand in for machines whose hardware is not known.
+     */
+    public void omitHardware() {
+        hasHardware = false;
+    }
+
+    boolean hasHardware() {
+        return hasHardware;
     }
 
     synchronized FakeSwarm initSwarm(ObjectNode init) {

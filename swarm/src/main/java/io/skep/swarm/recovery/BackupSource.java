@@ -9,12 +9,15 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.impact.NodeWorkload;
+import io.skep.swarm.impact.SwarmSurvey;
 import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.Managers;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +30,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param address the address of the manager's node
  * @param dataRoot the data root of its engine
  * @param managerCount the number of managers in the swarm
+ * @param workload the tasks that stop with its engine
  */
-public record BackupSource(Address address, String dataRoot, int managerCount, BackupMetadata metadata) {
+public record BackupSource(
+        Address address, String dataRoot, int managerCount, BackupMetadata metadata, NodeWorkload workload) {
 
     /**
-     * Selects a reachable manager: the requested one, or else the first by name that is not the leader. The leader is
-     * selected by default only if it is the sole manager.
+     * Selects a reachable manager: the requested one, or else the one whose tasks are missed least, and the first by name
+     * among equals. The leader is selected by default only if it is the sole manager.
      *
      * @param requestedHost the address of the manager's host, or its label if that is unique. Empty selects a manager
      *     automatically.
@@ -41,7 +46,8 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
             throws RemoteException, InterruptedException {
         Managers.SearchResult.Reached reached = requireManager(context);
         EngineReader manager = reached.engine();
-        List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
+        SwarmSurvey survey = SwarmSurvey.read(manager);
+        List<ObjectNode> nodes = survey.nodes();
         List<ObjectNode> managers =
                 nodes.stream().filter(node -> node.has("ManagerStatus")).toList();
         Map<Address, ObjectNode> candidates = reachableManagers(context, managers);
@@ -53,7 +59,8 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
                                 .isPresent())
                 .filter(candidate ->
                         requestedHost.isPresent() || managers.size() == 1 || !isLeader(candidate.getValue()))
-                .findFirst()
+                .min(Comparator.comparing(
+                        candidate -> workload(survey, candidate.getValue()), NodeWorkload.LEAST_HARM_FIRST))
                 .orElseThrow(() -> new UserError(requestedHost
                                 .map(name -> name + " is not a reachable manager. ")
                                 .orElse("There is no reachable manager to back up other than the leader. ")
@@ -82,7 +89,16 @@ public record BackupSource(Address address, String dataRoot, int managerCount, B
                 nodes.stream().map(BackupSource::describeNode).toList(),
                 "",
                 0);
-        return new BackupSource(address, DataRoot.of(HostEngines.reader(context, address)), managers.size(), metadata);
+        return new BackupSource(
+                address,
+                DataRoot.of(HostEngines.reader(context, address)),
+                managers.size(),
+                metadata,
+                workload(survey, managerNode));
+    }
+
+    private static NodeWorkload workload(SwarmSurvey survey, ObjectNode node) {
+        return NodeWorkload.of(survey, node.path("ID").asString(""));
     }
 
     /** Returns the backup's metadata with the checksum and size of its archive. */

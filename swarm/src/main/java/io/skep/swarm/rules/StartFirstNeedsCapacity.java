@@ -8,19 +8,21 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.impact.PlannedSwarm;
+import io.skep.swarm.impact.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.placement.TaskClaim;
+import io.skep.swarm.service.spec.ModeMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Warns about a start-first update that cannot start because every eligible node already runs the maximum number of the
  * service's tasks.
  */
 public final class StartFirstNeedsCapacity implements OrderRule {
-    /** The fields that can change without replacing any task. */
-    private static final List<String> IN_PLACE_FIELDS = List.of("replicas", "labels", "update", "rollback", "wait");
-
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
@@ -36,48 +38,38 @@ public final class StartFirstNeedsCapacity implements OrderRule {
         return Values.textOf(Values.entriesOf(update.after(), "update"), "order")
                         .filter("start-first"::equals)
                         .isPresent()
-                && update.differences().stream()
-                        .anyMatch(difference -> IN_PLACE_FIELDS.stream().noneMatch(difference.path()::startsWith));
+                && ServiceUpdate.replacesTasks(update);
     }
 
     private static Optional<Diagnostic> warning(PlanContext context, Change.Update update) {
         Entries spec = update.after();
-        boolean reusesHostPort = hostPorts(spec).stream().anyMatch(hostPorts(update.before())::contains);
-        long maxPerNode =
-                reusesHostPort ? 1 : Values.longOf(spec, "max_per_node").orElse(0L);
-        if (maxPerNode == 0) {
+        PlannedSwarm swarm = new PlannedSwarm(context);
+        Placement placement = swarm.placementOf(spec);
+        boolean reusesHostPort =
+                placement.claim().sharesPortWith(Placement.of(update.before()).claim());
+        // A new task can start beside an old one that holds other ports.
+        TaskClaim claim = reusesHostPort
+                ? placement.claim()
+                : new TaskClaim(placement.claim().nanoCpus(), placement.claim().memoryBytes(), Set.of());
+        List<Long> capacities = swarm.capacities(
+                new Placement(placement.constraints(), placement.platforms(), placement.maxPerNode(), claim));
+        boolean global = ModeMapper.isGlobal(spec);
+        long tasks =
+                global ? capacities.size() : Values.longOf(spec, "replicas").orElse(1L);
+        if (tasks == 0
+                || capacities.isEmpty()
+                || tasks < capacities.stream().mapToLong(Long::longValue).sum()) {
             return Optional.empty();
         }
-        List<Address> activeNodes = context.desiredAddresses("node").stream()
-                .filter(node -> context.spec(node)
-                        .flatMap(settings -> Values.textOf(settings, "availability"))
-                        .orElse("active")
-                        .equals("active"))
-                .toList();
-        long eligibleNodes = PlannedNodes.eligible(
-                        context, new Placement(Values.textsOf(spec, "constraints"), List.of(), 0), activeNodes)
-                .size();
-        boolean global = Values.textOf(spec, "mode").filter("global"::equals).isPresent();
-        long tasks = global ? eligibleNodes : Values.longOf(spec, "replicas").orElse(1L);
-        if (tasks == 0 || tasks < eligibleNodes * maxPerNode) {
-            return Optional.empty();
-        }
-        String limit =
-                reusesHostPort ? "its host-mode port allows only one task per node" : "max_per_node is " + maxPerNode;
+        String limit = reusesHostPort
+                ? "its host-mode port allows only one task per node"
+                : capacities.contains(placement.maxPerNode())
+                        ? "max_per_node is " + placement.maxPerNode()
+                        : "its reservations fill them";
         return Optional.of(Diagnostic.warning(
                         "A start-first update has no capacity for a new task",
-                        context.describe(update.address()) + " needs " + tasks + " tasks on " + eligibleNodes
+                        context.describe(update.address()) + " needs " + tasks + " tasks on " + capacities.size()
                                 + " eligible nodes, and " + limit + ". No new task can start before an old one stops.")
                 .withHint("Set update { order = \"stop-first\" }" + (global ? "." : ", or add a node.")));
-    }
-
-    private static List<Long> hostPorts(Entries spec) {
-        return Values.itemsOf(spec, "port").stream()
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast)
-                .filter(port ->
-                        Values.textOf(port, "mode").filter("host"::equals).isPresent())
-                .flatMap(port -> Values.longOf(port, "published").stream())
-                .toList();
     }
 }

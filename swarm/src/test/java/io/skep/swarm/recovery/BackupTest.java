@@ -14,6 +14,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.ResourceUpdateFixture;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests backing up a manager that the swarm can spare, and restoring the swarm on another host. */
 class BackupTest {
@@ -53,6 +55,28 @@ class BackupTest {
         assertThatThrownBy(() -> BackupSource.select(fleet.context, Optional.of("x"), BACKUP_TIME))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("x is not a reachable manager");
+    }
+
+    @Test
+    void spares_the_manager_that_runs_the_only_task_of_a_service() throws Exception {
+        Fleet fleet = threeManagers();
+        fleet.swarmOf("a").makeByHand("services", (ObjectNode) EngineJson.parse("""
+                {"Name": "ledger", "TaskTemplate": {"Placement": {"Constraints": ["node.hostname==b"]}}}"""));
+        fleet.swarmOf("a").makeByHand("services", (ObjectNode) EngineJson.parse("""
+                {"Name": "web", "Mode": {"Replicated": {"Replicas": 3}},
+                 "TaskTemplate": {"ContainerSpec": {"Mounts": [{"Type": "volume", "Source": "cache"}]}}}"""));
+
+        BackupSource source = BackupSource.select(fleet.context, Optional.empty(), BACKUP_TIME);
+
+        assertThat(source.address()).isEqualTo(Fleet.node("c"));
+        assertThat(source.workload().describe("c"))
+                .contains("web (1 of 3 tasks)")
+                .doesNotContain("ledger");
+        assertThat(source.workload().warnings("c")).singleElement().asString().contains("cache");
+        assertThat(BackupSource.select(fleet.context, Optional.of("b"), BACKUP_TIME)
+                        .workload()
+                        .describe("b"))
+                .contains("ledger (its only task");
     }
 
     @Test

@@ -79,6 +79,8 @@ public final class SwarmBackupCommand implements Callable<Integer> {
                     runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
             source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
             rejectSimulatedHost(state.get(), source.address().as("host"));
+            runner.print(source.workload().describe(source.address().label()));
+            runner.warn(source.workload().warnings(source.address().label()));
 
             Optional<ExitCode> failure = runner.execute(
                     RecoveryOperations.backupSteps(

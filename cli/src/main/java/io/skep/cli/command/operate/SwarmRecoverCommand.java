@@ -11,6 +11,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.impact.RecoveryImpact;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.recovery.InterruptedRecovery;
@@ -92,7 +93,10 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                         throw new UserError(toSentence(reason), nextSteps);
                     }
                     SurvivingManagers survivors = SurvivingManagers.compare(refresh.context(), leaderless.get());
-                    runner.print(describeRecovery(leaderless.get(), survivors));
+                    RecoveryImpact impact = RecoveryImpact.of(refresh.context(), state.get(), leaderless.get());
+                    runner.print(describeRecovery(leaderless.get(), survivors)
+                            + impact.describe(survivors.best().label()));
+                    runner.warn(impact.warnings());
                     yield confirm(runner, state.get())
                             ? execute(runner, state.get(), survivors.best(), program)
                             : ExitCode.REFUSED;
@@ -144,8 +148,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                 + "  2. Make " + survivor + " the only manager, with the services, networks, secrets and nodes"
                 + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n"
                 + "\nChanges that the other managers accepted but did not replicate to " + survivor + " will be lost.\n"
-                + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n"
-                + "Running tasks keep running. Tasks of lost hosts are rescheduled on other nodes.";
+                + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n";
     }
 
     private static String toSentence(String message) {

@@ -3,10 +3,10 @@ package io.skep.cli.view.plan;
 import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.QuorumMargin;
-import io.skep.cli.impact.ServiceImpact;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.impact.ServiceImpact;
 import java.util.Locale;
 
 /** Renders the impact of a plan as JSON. */
@@ -32,6 +32,15 @@ public final class ImpactJson {
                 .with(
                         "services",
                         impact.services().stream().map(ImpactJson::service).toList())
+                .with("services_complete", impact.swarm().complete())
+                .with(
+                        "unplaceable",
+                        impact.unplaceable().stream().map(Address::toString).toList())
+                .with(
+                        "left_behind",
+                        impact.leavingData().stream()
+                                .map(ImpactJson::leftBehind)
+                                .toList())
                 .with("quorum", impact.quorum().map(ImpactJson::quorum).orElse(null))
                 .with("losses", impact.losses().stream().map(ImpactJson::loss).toList());
     }
@@ -43,8 +52,18 @@ public final class ImpactJson {
     private static JsonWriter.Fields service(ServiceImpact service) {
         return JsonWriter.object()
                 .with("address", service.service().toString())
-                .with("effect", name(service.effect()))
-                .with("attributes", service.attributes());
+                .with("effect", service.effects().getFirst().key())
+                .with("attributes", service.attributes())
+                .with(
+                        "effects",
+                        service.effects().stream()
+                                .map(ServiceImpact.Effect::key)
+                                .toList())
+                .with("managed", service.managed());
+    }
+
+    private static JsonWriter.Fields leftBehind(ServiceImpact service) {
+        return JsonWriter.object().with("address", service.service().toString()).with("volumes", service.leftBehind());
     }
 
     private static JsonWriter.Fields quorum(QuorumMargin quorum) {

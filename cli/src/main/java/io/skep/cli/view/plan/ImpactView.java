@@ -4,11 +4,11 @@ import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.PlanImpact.Drain;
 import io.skep.cli.impact.QuorumMargin;
-import io.skep.cli.impact.ServiceImpact;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.impact.ServiceImpact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Puts the impact of a plan into words, which the text, HTML and Markdown views share. */
 public final class ImpactView {
@@ -74,21 +75,30 @@ public final class ImpactView {
         PlanImpact impact = PlanImpact.of(plan);
         if (impact.isEmpty()) {
             PlanSummary summary = PlanSummary.of(plan);
-            return plan.steps().isEmpty() || summary.change() + summary.destroy() == 0
-                    ? List.of()
-                    : List.of(new Topic(
-                            "No node is drained, no service restarts, and no data is lost", false, List.of()));
+            if (plan.steps().isEmpty() || summary.change() + summary.destroy() == 0) {
+                return List.of();
+            } else if (impact.unplaceable().isEmpty()) {
+                return List.of(
+                        new Topic("No node is drained, no service restarts, and no data is lost", false, List.of()));
+            }
         }
         List<Topic> topics = new ArrayList<>(List.of(
                 new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
                 new Topic("Engines restarted without a drain", true, addresses(impact.undrainedRestarts(), "")),
-                new Topic("Services that restart or stop", false, services(impact.services()))));
+                new Topic("Services that may restart or stop", false, services(impact.services())),
+                new Topic("Services with tasks that no node can run", true, addresses(impact.unplaceable(), "")),
+                new Topic("Data that may be left behind on a node", true, leftBehind(impact.leavingData()))));
         topics.removeIf(topic -> topic.items().isEmpty());
+        if (!impact.swarm().complete()) {
+            topics.add(new Topic(
+                    "The swarm's list of services was not read, so others may be affected too", true, List.of()));
+        }
         impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
-        topics.add(
-                impact.losses().isEmpty()
-                        ? new Topic("Nothing is lost for good", false, List.of())
-                        : new Topic("Lost for good", true, losses(impact.losses())));
+        if (!impact.losses().isEmpty()) {
+            topics.add(new Topic("Lost for good", true, losses(impact.losses())));
+        } else if (impact.leavingData().isEmpty()) {
+            topics.add(new Topic("Nothing is lost for good", false, List.of()));
+        }
         return topics;
     }
 
@@ -144,18 +154,43 @@ public final class ImpactView {
 
     private static List<Item> services(List<ServiceImpact> services) {
         Map<String, List<Address>> byNote = new LinkedHashMap<>();
-        services.stream().sorted(Comparator.comparing(ServiceImpact::effect)).forEach(service -> {
-            String note = switch (service.effect()) {
-                case REMOVE -> "removed";
-                case REPLACE -> "replaced, and down in between";
-                case RESTART -> "rolling update: " + String.join(", ", service.attributes());
-                case RELOCATE -> "only tasks that break the new constraints";
-                case RESCHEDULE -> "only tasks on those nodes";
-            };
-            byNote.computeIfAbsent(note, _ -> new ArrayList<>()).add(service.service());
-        });
+        services.stream()
+                .sorted(Comparator.comparing(service -> service.effects().getFirst()))
+                .forEach(service -> byNote.computeIfAbsent(note(service), _ -> new ArrayList<>())
+                        .add(service.service()));
         return byNote.entrySet().stream()
                 .flatMap(entry -> addresses(entry.getValue(), entry.getKey()).stream())
+                .toList();
+    }
+
+    private static String note(ServiceImpact service) {
+        List<ServiceImpact.Effect> effects = service.effects();
+        // A rolling update stops every task, so the other causes add nothing.
+        Stream<String> notes = effects.stream()
+                .limit(effects.getFirst() == ServiceImpact.Effect.RESTART ? 1 : effects.size())
+                .map(effect -> switch (effect) {
+                    case REMOVE -> "removed";
+                    case REPLACE -> "replaced, and down in between";
+                    case RESTART ->
+                        "rolling update"
+                                + (service.attributes().isEmpty()
+                                        ? ""
+                                        : ": " + String.join(", ", service.attributes()));
+                    case RELOCATE -> "tasks on nodes that no longer meet the constraints";
+                    case RESCHEDULE -> "tasks on nodes that go out of service";
+                    case DETACH -> "tasks that use a drained cluster volume";
+                    case SCALE_DOWN -> "scaled down";
+                });
+        return notes.collect(Collectors.joining("; ")) + (service.managed() ? "" : "; not managed by skep");
+    }
+
+    private static List<Item> leftBehind(List<ServiceImpact> services) {
+        return services.stream()
+                .map(service -> new Item(
+                        service.service() + ": " + String.join(", ", service.leftBehind()),
+                        service.effects().contains(ServiceImpact.Effect.REMOVE)
+                                ? "stays on its node, unused"
+                                : "a new task may start without it"))
                 .toList();
     }
 

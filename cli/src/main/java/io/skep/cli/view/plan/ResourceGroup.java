@@ -17,6 +17,7 @@ enum ResourceGroup {
     SWARM("Swarm"),
     NETWORKS("Networks"),
     SECRETS_AND_CONFIGS("Secrets and configs"),
+    VOLUMES("Volumes"),
     SERVICES("Services"),
     OTHERS("Others");
 
@@ -55,7 +56,8 @@ enum ResourceGroup {
             case "network", "config_network" -> NETWORKS;
             case "archive" -> ARCHIVES;
             case "image", "node_images" -> IMAGES;
-            case "secret", "config", "volume" -> SECRETS_AND_CONFIGS;
+            case "secret", "config" -> SECRETS_AND_CONFIGS;
+            case "volume" -> VOLUMES;
             case "service", "stack" -> SERVICES;
             default -> OTHERS;
         };

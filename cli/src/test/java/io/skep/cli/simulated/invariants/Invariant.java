@@ -17,7 +17,7 @@ public interface Invariant {
     }
 
     /**
-     * Returns new instances for guarantees 1 to 15, in the order of docs/architecture.md. Some invariants keep state
+     * Returns new instances for the guarantees, in the order of docs/architecture.md. Some invariants keep state
      * between runs, so each harness needs its own instances.
      */
     static List<Invariant> all() {
@@ -36,6 +36,7 @@ public interface Invariant {
                 new EndsInTime(),
                 new WithinBatch(),
                 new RefusedEarly(),
-                new AccurateHealthReports());
+                new AccurateHealthReports(),
+                new ImpactIsUpperBound());
     }
 }

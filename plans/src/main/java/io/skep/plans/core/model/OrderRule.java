@@ -1,7 +1,11 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Enforces one guarantee about the order of steps, such as keeping the quorum. The planner applies the rules in list
@@ -12,4 +16,21 @@ public interface OrderRule {
 
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> apply(StepGraph graph, PlanContext context);
+
+    /**
+     * Reads what the rule needs to know besides the resources, such as objects that skep does not manage. Called at the
+     * end of a plan's refresh, and must not change anything. {@link PlanContext#survey} returns the result. If the read
+     * fails, the plan is made without it.
+     */
+    default Optional<Record> survey(ReadContext context) throws RemoteException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns what the plan should record about its consequences beyond its changes, under keys that no other rule
+     * uses. The entries are stored and shown, so they must not contain secrets.
+     */
+    default Entries forecast(PlanContext context) {
+        return Entries.NONE;
+    }
 }

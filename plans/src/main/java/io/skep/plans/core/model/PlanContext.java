@@ -12,6 +12,16 @@ public interface PlanContext {
     /** Returns the addresses of a kind that will exist after the plan is applied. */
     SortedSet<Address> desiredAddresses(String kind);
 
+    /** Returns the addresses of a kind in the topology or in the state, whether or not the plan covers them. */
+    default SortedSet<Address> addresses(String kind) {
+        return desiredAddresses(kind);
+    }
+
+    /** Returns the result of an {@link OrderRule#survey}. There is none without a refresh, or if the survey failed. */
+    default <T extends Record> Optional<T> survey(Class<T> type) {
+        return Optional.empty();
+    }
+
     /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
 

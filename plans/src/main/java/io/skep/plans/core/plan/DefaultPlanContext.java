@@ -10,6 +10,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,10 +26,13 @@ final class DefaultPlanContext implements PlanContext {
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
+    private final List<Record> surveys;
     /** Caches the addresses by kind, because types request them once for each of their resources. */
     private final Map<String, SortedSet<Address>> desiredByKind = new HashMap<>();
 
-    DefaultPlanContext(PlanInputs inputs, Map<Address, Entries> specs, SortedMap<Address, Change> changes) {
+    DefaultPlanContext(
+            PlanInputs inputs, Map<Address, Entries> specs, SortedMap<Address, Change> changes, List<Record> surveys) {
+        this.surveys = surveys;
         this.inputs = inputs;
         this.specs = specs;
         this.changes = new HashMap<>(changes);
@@ -40,8 +44,18 @@ final class DefaultPlanContext implements PlanContext {
         return desiredByKind.computeIfAbsent(kind, this::computeDesiredAddresses);
     }
 
+    @Override
+    public SortedSet<Address> addresses(String kind) {
+        return Collections.unmodifiableSortedSet(addresses.subSet(Address.lowerBound(kind), Address.upperBound(kind)));
+    }
+
+    @Override
+    public <T extends Record> Optional<T> survey(Class<T> type) {
+        return surveys.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
     private SortedSet<Address> computeDesiredAddresses(String kind) {
-        TreeSet<Address> all = new TreeSet<>(addresses.subSet(Address.lowerBound(kind), Address.upperBound(kind)));
+        TreeSet<Address> all = new TreeSet<>(addresses(kind));
         all.removeIf(address -> !existsAfterApply(address));
         return Collections.unmodifiableSortedSet(all);
     }

@@ -21,7 +21,7 @@ import java.util.List;
  * no secrets, timestamps or machine-specific paths, so the same plan always produces the same bytes.
  */
 public final class PlanFile {
-    private static final List<FormatMigration> MIGRATIONS = List.of(new PlanMigrationV1());
+    private static final List<FormatMigration> MIGRATIONS = List.of(new PlanMigrationV1(), new PlanMigrationV2());
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param imports the import ID of each imported resource
  * @param conditions the conditions of the planned resources, resolved as far as possible
  * @param checks the topology's checks, resolved as far as possible
+ * @param forecasts what the order rules expect the plan to cause besides its changes
  */
 public record PlanMetadata(
         PlanOptions.Mode mode,
@@ -26,11 +28,12 @@ public record PlanMetadata(
         @JsonProperty("notes") List<JournalEntry> stateUpdates,
         @JsonProperty("imported") SortedMap<Address, String> imports,
         SortedMap<Address, Conditions> conditions,
-        List<Check> checks) {
+        List<Check> checks,
+        Entries forecasts) {
 
     /** The metadata of a plan that consists only of changes. */
-    public static final PlanMetadata NONE =
-            new PlanMetadata(PlanOptions.Mode.USUAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of());
+    public static final PlanMetadata NONE = new PlanMetadata(
+            PlanOptions.Mode.USUAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of(), Entries.NONE);
 
     public PlanMetadata {
         stateUpdates = List.copyOf(stateUpdates);

@@ -79,7 +79,7 @@ public final class PlanOperation {
             diagnostics.put(address, pinned.diagnostics());
         });
         PlanResult result = new Planner(context.types(), context.rules(), context.resolver(), digests)
-                .plan(topology.with(desired), state, refresh.observed(), options, diagnostics);
+                .plan(topology.with(desired), state, refresh.observed(), options, diagnostics, refresh.surveys());
         return new PlanResult(
                 result.plan().map(plan -> plan.withWarningTexts(context.redactor()::redactOwn)),
                 result.diagnostics(),

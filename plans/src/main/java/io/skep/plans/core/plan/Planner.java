@@ -22,6 +22,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class Planner {
 
     /** Computes the changes, then their steps, then the order of the steps. */
     public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> observed, PlanOptions options) {
-        return plan(topology, state, observed, options, new TreeMap<>());
+        return plan(topology, state, observed, options, new TreeMap<>(), List.of());
     }
 
     /** Computes the plan and includes the diagnostics that the refresh produced for the selected resources. */
@@ -62,7 +63,8 @@ public final class Planner {
             State state,
             SortedMap<Address, Observed> observed,
             PlanOptions options,
-            SortedMap<Address, List<Diagnostic>> refreshDiagnostics) {
+            SortedMap<Address, List<Diagnostic>> refreshDiagnostics,
+            List<Record> surveys) {
         Diagnostics diagnostics = new Diagnostics();
         validate(topology, options).forEach(diagnostics::add);
         MovedResources moves = MovedResources.of(topology, state, types);
@@ -98,7 +100,7 @@ public final class Planner {
         SortedMap<Address, List<Diagnostic>> failedConditions = new TreeMap<>();
         Optional<Plan> plan = options.isStateOnly()
                 ? Optional.of(buildStateOnlyPlan(topology, moves, inputs, selected, diagnostics))
-                : buildPlan(topology, moves, inputs, changePlanner, selected, diagnostics, failedConditions);
+                : buildPlan(topology, moves, inputs, changePlanner, selected, surveys, diagnostics, failedConditions);
         return new PlanResult(
                 plan.filter(_ -> !diagnostics.hasErrors()), diagnostics, failedConditions, state.outputs());
     }
@@ -109,11 +111,13 @@ public final class Planner {
             PlanInputs inputs,
             ChangePlanner changePlanner,
             SortedSet<Address> selected,
+            List<Record> surveys,
             Diagnostics diagnostics,
             SortedMap<Address, List<Diagnostic>> failedConditions) {
         PlanOptions options = inputs.options();
         SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
-        List<PlannedStep> steps = planSteps(inputs, changePlanner, selectedChanges, diagnostics);
+        DefaultPlanContext context = new DefaultPlanContext(inputs, changePlanner.specs(), selectedChanges, surveys);
+        List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
@@ -132,7 +136,8 @@ public final class Planner {
                 entries,
                 importIds(inputs, selected),
                 conditions.evaluateConditions(selected),
-                conditions.evaluateChecks());
+                conditions.evaluateChecks(),
+                rules.stream().map(rule -> rule.forecast(context)).reduce(Entries.NONE, Entries::overlaidWith));
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
@@ -166,8 +171,8 @@ public final class Planner {
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(refreshOnly ? stateUpdates.refreshEntries(drift) : stateUpdates.observedImportEntries());
         SortedMap<Address, String> imported = refreshOnly ? new TreeMap<>() : importIds(inputs, selected);
-        PlanMetadata metadata =
-                new PlanMetadata(inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of());
+        PlanMetadata metadata = new PlanMetadata(
+                inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of(), Entries.NONE);
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
         List<Change> noOps =
@@ -253,10 +258,9 @@ public final class Planner {
 
     private List<PlannedStep> planSteps(
             PlanInputs inputs,
-            ChangePlanner changePlanner,
+            DefaultPlanContext context,
             SortedMap<Address, Change> selected,
             Diagnostics diagnostics) {
-        DefaultPlanContext context = new DefaultPlanContext(inputs, changePlanner.specs(), selected);
         StepGraphBuilder builder = new StepGraphBuilder(inputs, selected, context);
         DefaultStepGraph graph = builder.build();
         if (graph.topologicalOrder().size() == graph.steps().size()) {

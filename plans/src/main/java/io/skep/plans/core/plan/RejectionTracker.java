@@ -1,11 +1,15 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Wraps the order rules and records whether any of them rejected the plan, so that the CLI can exit with the dedicated
@@ -39,6 +43,16 @@ public final class RejectionTracker {
             List<Diagnostic> diagnostics = rule.apply(graph, context);
             rejected |= diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
             return diagnostics;
+        }
+
+        @Override
+        public Optional<Record> survey(ReadContext context) throws RemoteException, InterruptedException {
+            return rule.survey(context);
+        }
+
+        @Override
+        public Entries forecast(PlanContext context) {
+            return rule.forecast(context);
         }
     }
 }

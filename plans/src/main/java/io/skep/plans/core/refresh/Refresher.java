@@ -4,6 +4,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.model.DependencyOrder;
+import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
@@ -14,11 +15,13 @@ import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.core.state.State;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +44,13 @@ public final class Refresher {
      *
      * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
      *     as configured
+     * @param surveys what the order rules read for a plan
      */
     public record RefreshSnapshot(
-            SortedMap<Address, Observed> observed, ResourceOutputs outputs, SortedMap<Address, PinnedSpec> pinned) {
+            SortedMap<Address, Observed> observed,
+            ResourceOutputs outputs,
+            SortedMap<Address, PinnedSpec> pinned,
+            List<Record> surveys) {
 
         /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
@@ -129,7 +136,24 @@ public final class Refresher {
             } else {
                 new RefreshQueue(order, dependencies).readAll(context.parallelism(), this::readAndStore);
             }
-            return new RefreshSnapshot(collectObservations(dependencies.keySet()), outputs, new TreeMap<>(pinned));
+            return new RefreshSnapshot(
+                    collectObservations(dependencies.keySet()),
+                    outputs,
+                    new TreeMap<>(pinned),
+                    pinSpecs && readStored ? survey() : List.of());
+        }
+
+        private List<Record> survey() throws InterruptedException {
+            List<Record> surveys = new ArrayList<>();
+            for (OrderRule rule : context.rules()) {
+                try {
+                    rule.survey(view).ifPresent(surveys::add);
+                } catch (RemoteException e) {
+                    // A plan may be the way to repair what failed here. The rule says what it could not know.
+                    view.progress("warning: the plan's impact may be incomplete: " + FailureMessage.of(e));
+                }
+            }
+            return surveys;
         }
 
         /** Reads on the calling thread in a fixed order, which keeps a simulated fleet deterministic. */

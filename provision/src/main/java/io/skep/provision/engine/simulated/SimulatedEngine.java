@@ -75,6 +75,16 @@ public final class SimulatedEngine {
         return runningVersion;
     }
 
+    /** Returns the labels in {@code daemon.json}. */
+    public SortedMap<String, String> labels() {
+        SortedMap<String, String> labels = new TreeMap<>();
+        daemonConfig().stream()
+                .flatMap(daemon -> daemon.path("labels").valueStream())
+                .map(label -> label.asString("").split("=", 2))
+                .forEach(parts -> labels.put(parts[0], parts.length > 1 ? parts[1] : ""));
+        return labels;
+    }
+
     /** Returns the engine's swarm state. */
     public String swarmState() {
         return swarmState.get();

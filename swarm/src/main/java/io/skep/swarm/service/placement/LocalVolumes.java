@@ -1,49 +1,110 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The named volumes of a service that are stored separately on each node. The swarm moves tasks but not these volumes,
- * so a moved task starts without its data. Has no side effects.
+ * The data of a service that is stored separately on each node: named local volumes, and bind mounts. The swarm moves
+ * tasks but not this data, so a moved task starts without it. Has no side effects.
  *
- * <p>A {@code local} volume with driver options mounts external storage such as NFS, and is not included.
+ * <p>A {@code local} volume whose options mount a file server is not included, and neither is a bind mount of something
+ * that every host has, such as the engine's socket.
+ *
+ * @param names the names of the volumes and the paths of the bind mounts, or {@link #SENSITIVE} in place of one
  */
 public record LocalVolumes(List<String> names) {
+    private static final String SENSITIVE = "(sensitive value)";
 
-    /** Finds the local volumes in a service's spec from the topology or the state. */
-    public static LocalVolumes of(Entries service) {
-        return new LocalVolumes(Values.itemsOf(service, "mount").stream()
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast)
-                .filter(mount -> isLocal(
-                        Values.textOf(mount, "type").orElse("volume"),
-                        Values.textOf(Values.entriesOf(mount, "volume"), "driver")
-                                .orElse(""),
-                        !Values.textMapOf(Values.entriesOf(mount, "volume"), "options")
-                                .isEmpty()))
-                .flatMap(mount -> Values.textOf(mount, "source").stream())
-                .toList());
+    /** The values of the {@code local} driver's option {@code type} that mount a directory or a disk of the node. */
+    private static final Pattern LOCAL_FILE_SYSTEM = Pattern.compile("|none|bind|ext[234]|xfs|btrfs|zfs");
+
+    private static final Pattern KERNEL_PATH = Pattern.compile("/(proc|sys|dev|run|var/run)(/.*)?|.*\\.sock");
+
+    /** Paths that a service mounts read-only to look at its host. */
+    private static final Pattern SYSTEM_PATH = Pattern.compile("/|/(etc|usr|lib|var/log|var/lib/docker)(/.*)?");
+
+    public LocalVolumes {
+        names = names.stream().distinct().toList();
     }
 
-    /** Finds the local volumes in a service spec from the Engine API. */
+    /** Finds the local data in a service's attributes. */
+    public static LocalVolumes of(Entries service) {
+        return of(service, _ -> true);
+    }
+
+    /** Finds the local data that a service mounts before an update, and no longer mounts after it. */
+    public static LocalVolumes unmountedBy(Entries before, Entries after) {
+        Set<String> kept = mounts(after)
+                .flatMap(mount -> Values.textOf(mount, "source").stream())
+                .collect(Collectors.toSet());
+        return of(before, source -> !kept.contains(source));
+    }
+
+    private static LocalVolumes of(Entries service, Predicate<String> sourceFilter) {
+        boolean sensitive = OpaqueValues.containsSecret(service.get("mount"));
+        List<String> names = new ArrayList<>();
+        mounts(service).forEach(mount -> {
+            Entries volume = Values.entriesOf(mount, "volume");
+            String source =
+                    Values.textOf(mount, "source").orElse(mount.get("source") instanceof Value.Masked ? SENSITIVE : "");
+            boolean local = isLocal(
+                    Values.textOf(mount, "type").orElse("volume"),
+                    source,
+                    Values.boolOf(mount, "read_only").orElse(false),
+                    Values.textOf(volume, "driver").orElse(""),
+                    Values.textMapOf(volume, "options").getOrDefault("type", ""));
+            if (local && sourceFilter.test(source)) {
+                names.add(sensitive ? SENSITIVE : source);
+            }
+        });
+        return new LocalVolumes(names);
+    }
+
+    /** Returns the {@code mount} blocks of a service. */
+    public static Stream<Entries> mounts(Entries service) {
+        return Values.itemsOf(service, "mount").stream()
+                .map(Values::revealed)
+                .filter(Entries.class::isInstance)
+                .map(Entries.class::cast);
+    }
+
+    /** Finds the local data in a service spec from the Engine API. */
     public static LocalVolumes of(JsonNode spec) {
         return new LocalVolumes(spec.at("/TaskTemplate/ContainerSpec/Mounts")
                 .valueStream()
                 .filter(mount -> isLocal(
                         mount.path("Type").asString("bind"),
+                        mount.path("Source").asString(""),
+                        mount.path("ReadOnly").asBoolean(false),
                         mount.at("/VolumeOptions/DriverConfig/Name").asString(""),
-                        !mount.at("/VolumeOptions/DriverConfig/Options").isEmpty()))
+                        mount.at("/VolumeOptions/DriverConfig/Options/type").asString("")))
                 .map(mount -> mount.path("Source").asString(""))
-                .filter(name -> !name.isEmpty())
                 .toList());
     }
 
-    private static boolean isLocal(String type, String driver, boolean hasOptions) {
-        return type.equals("volume") && (driver.isEmpty() || driver.equals("local")) && !hasOptions;
+    private static boolean isLocal(String type, String source, boolean readOnly, String driver, String fileSystem) {
+        return !source.isEmpty()
+                && switch (type) {
+                    case "volume" ->
+                        (driver.isEmpty() || driver.equals("local"))
+                                && LOCAL_FILE_SYSTEM.matcher(fileSystem).matches();
+                    case "bind" ->
+                        !KERNEL_PATH.matcher(source).matches()
+                                && !(readOnly && SYSTEM_PATH.matcher(source).matches());
+                    default -> false;
+                };
     }
 
     public boolean isEmpty() {
@@ -53,16 +114,26 @@ public record LocalVolumes(List<String> names) {
     /** Returns the warning for a task that moves. {@code cause} is a sentence that explains why it moves. */
     public Diagnostic leftBehindWarning(String service, String cause) {
         return Diagnostic.warning(
-                        "Local volume data will be left behind",
+                        "Local volume data may be left behind",
                         cause + " " + service + " uses " + this
                                 + ". A task that moves to another node starts without that data.")
-                .withHint("To keep the service on its node, apply constraints = [\"node.hostname==NAME\"] first.");
+                .withHint("To keep the service on its node, apply constraints = [\"node.hostname==NAME\"] first."
+                        + " `skep ps` shows the name. If it is meant to move, copy the data first.");
     }
 
     /** Returns a phrase for messages, such as {@code the local volume "data"}. */
     @Override
     public String toString() {
-        return (names.size() == 1 ? "the local volume \"" : "the local volumes \"") + String.join("\", \"", names)
-                + "\"";
+        return Stream.of(phrase("the local volume", false), phrase("the bind mount", true))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" and "));
+    }
+
+    private Optional<String> phrase(String noun, boolean paths) {
+        List<String> listed =
+                names.stream().filter(name -> name.startsWith("/") == paths).toList();
+        return listed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(noun + (listed.size() == 1 ? " \"" : "s \"") + String.join("\", \"", listed) + "\"");
     }
 }

@@ -1,65 +1,144 @@
 package io.skep.swarm.service.placement;
 
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.image.Platform;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The rules that limit where the swarm's scheduler may place a service's tasks. Has no side effects.
+ * The rules that limit where the swarm's scheduler may place a service's tasks. This is skep's one model of placement:
+ * plans, drains and the simulated swarm all ask it. Has no side effects.
+ *
+ * <p>What is not known about a node never rules it out. Generic resources, plugins and cluster volumes are not modeled,
+ * so the swarm may have fewer choices than this class reports, but never more. Source: SwarmKit's
+ * manager/scheduler/filter.go.
  *
  * @param constraints the constraints that a node must satisfy
  * @param platforms the platforms that the image supports, or an empty list for any platform
  * @param maxPerNode the maximum number of tasks per node, or 0 for no limit
+ * @param claim what each task holds on its node
  */
-public record Placement(List<String> constraints, List<Platform> platforms, long maxPerNode) {
+public record Placement(List<Constraint> constraints, List<Platform> platforms, long maxPerNode, TaskClaim claim) {
     public Placement {
         constraints = List.copyOf(constraints);
         platforms = List.copyOf(platforms);
     }
 
+    /** Why the scheduler passes over a node, in the order in which it checks. */
+    public enum Obstacle {
+        UNAVAILABLE("%s not available for new tasks"),
+        RESOURCES("insufficient resources on %s"),
+        CONSTRAINTS("scheduling constraints not satisfied on %s"),
+        PLATFORM("unsupported platform on %s"),
+        HOST_PORT("host-mode port already in use on %s"),
+        MAX_PER_NODE("max replicas per node limit exceed");
+
+        private final String message;
+
+        Obstacle(String message) {
+            this.message = message;
+        }
+
+        /** Returns the scheduler's own words for this obstacle on so many nodes. */
+        public String explain(long nodes) {
+            return message.replace("%s", nodes + (nodes == 1 ? " node" : " nodes"));
+        }
+    }
+
     /** Reads the placement from an Engine API service spec. */
     public static Placement of(JsonNode spec) {
         JsonNode placement = spec.path("TaskTemplate").path("Placement");
-        List<String> constraints = new ArrayList<>();
-        placement.path("Constraints").forEach(entry -> constraints.add(entry.asString("")));
-        List<Platform> platforms = new ArrayList<>();
-        placement.path("Platforms").forEach(entry -> platforms.add(Platform.of(entry)));
         return new Placement(
-                constraints, platforms, placement.path("MaxReplicas").asLong(0));
+                parse(placement.path("Constraints").valueStream().map(entry -> entry.asString(""))),
+                placement.path("Platforms").valueStream().map(Platform::of).toList(),
+                placement.path("MaxReplicas").asLong(0),
+                TaskClaim.of(
+                        spec.path("TaskTemplate"), spec.path("EndpointSpec").path("Ports")));
+    }
+
+    /** Reads the placement from a service's attributes. Those that are known only after the apply restrict nothing. */
+    public static Placement of(Entries service) {
+        return new Placement(
+                parse(Values.textsOf(service, "constraints").stream()),
+                OpaqueValues.containsUnknown(service.get("platforms"))
+                        ? List.of()
+                        : Values.textsOf(service, "platforms").stream()
+                                .map(Platform::parse)
+                                .toList(),
+                Values.longOf(service, "max_per_node").orElse(0L),
+                TaskClaim.of(service));
+    }
+
+    private static List<Constraint> parse(Stream<String> constraints) {
+        return constraints.flatMap(text -> Constraint.parse(text).stream()).toList();
     }
 
     /** Returns the nodes that are ready and active, and so accept tasks. */
     public static List<ObjectNode> schedulableNodes(List<ObjectNode> nodes) {
-        return Constraint.eligibleNodes(nodes, List.of());
+        return nodes.stream().filter(Placement::isSchedulable).toList();
     }
 
-    /** Returns the nodes that can run a task of the service. */
+    private static boolean isSchedulable(JsonNode node) {
+        return node.path("Status").path("State").asString("").equals("ready")
+                && node.path("Spec").path("Availability").asString("").equals("active");
+    }
+
+    /** Returns a copy with only the constraints that pass the test. */
+    public Placement retaining(Predicate<Constraint> test) {
+        return new Placement(constraints.stream().filter(test).toList(), platforms, maxPerNode, claim);
+    }
+
+    /** Returns the nodes that accept tasks and have the attributes and the platform that the service asks for. */
     public List<ObjectNode> eligibleNodes(List<ObjectNode> nodes) {
-        return Constraint.eligibleNodes(nodes, constraints).stream()
-                .filter(node ->
-                        supportsPlatform(Platform.of(node.path("Description").path("Platform"))))
+        return nodes.stream()
+                .filter(node -> isSchedulable(node) && satisfiesConstraints(node) && supportsPlatform(node))
                 .toList();
     }
 
-    /**
-     * Returns whether the constraints allow a node, regardless of its state. A node with an unknown platform passes the
-     * platform constraints.
-     */
-    public boolean mayAllow(JsonNode node) {
-        return constraints.stream()
-                .flatMap(text -> Constraint.parse(text).stream())
-                .filter(constraint -> !constraint.key().startsWith("node.platform.")
-                        || !constraint.nodeValue(node).isEmpty())
-                .allMatch(constraint -> constraint.matches(node));
+    /** Returns whether a node may satisfy the constraints, whatever its state. A running task needs no more to stay. */
+    public boolean satisfiesConstraints(JsonNode node) {
+        return constraints.stream().allMatch(constraint -> constraint.mayMatch(node));
+    }
+
+    /** Returns how many of the service's tasks a node could run if it accepted tasks and ran no others. */
+    public long capacityOf(JsonNode node) {
+        return satisfiesConstraints(node) && supportsPlatform(node)
+                ? Math.min(claim.timesOn(node), maxPerNode == 0 ? Integer.MAX_VALUE : maxPerNode)
+                : 0;
     }
 
     /** Returns the maximum number of the service's tasks that these nodes can run. */
     public long maxTasks(List<ObjectNode> nodes) {
-        long eligible = eligibleNodes(nodes).size();
-        return maxPerNode == 0 && eligible > 0 ? Long.MAX_VALUE : eligible * maxPerNode;
+        return schedulableNodes(nodes).stream().mapToLong(this::capacityOf).sum();
+    }
+
+    /**
+     * Returns why a node cannot take one more task of the service, or empty if it can.
+     *
+     * @param held what the tasks on the node hold
+     * @param ownTasks how many of those tasks belong to this service
+     */
+    public Optional<Obstacle> obstacleOn(JsonNode node, TaskClaim held, long ownTasks) {
+        if (!isSchedulable(node)) {
+            return Optional.of(Obstacle.UNAVAILABLE);
+        } else if (!claim.fitsBeside(held, node)) {
+            return Optional.of(Obstacle.RESOURCES);
+        } else if (!satisfiesConstraints(node)) {
+            return Optional.of(Obstacle.CONSTRAINTS);
+        } else if (!supportsPlatform(node)) {
+            return Optional.of(Obstacle.PLATFORM);
+        } else if (claim.sharesPortWith(held)) {
+            return Optional.of(Obstacle.HOST_PORT);
+        }
+        return maxPerNode > 0 && ownTasks >= maxPerNode ? Optional.of(Obstacle.MAX_PER_NODE) : Optional.empty();
     }
 
     /**
@@ -67,7 +146,8 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
      * there are none.
      */
     public String describe() {
-        List<String> restrictions = new ArrayList<>(constraints);
+        List<String> restrictions =
+                new ArrayList<>(constraints.stream().map(Constraint::toString).toList());
         if (!platforms.isEmpty()) {
             restrictions.add(
                     platforms.stream().map(Platform::toString).distinct().collect(Collectors.joining(" or ")));
@@ -75,12 +155,19 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
         if (maxPerNode > 0) {
             restrictions.add("at most " + maxPerNode + " per node");
         }
+        claim.hostPorts().stream().sorted().forEach(port -> restrictions.add("host-mode port " + port));
+        if (claim.reserves()) {
+            restrictions.add("reserved CPU or memory");
+        }
         return restrictions.isEmpty() ? "" : " (" + String.join(", ", restrictions) + ")";
     }
 
-    private boolean supportsPlatform(Platform nodePlatform) {
-        return platforms.isEmpty()
-                || !nodePlatform.isKnown()
+    private boolean supportsPlatform(JsonNode node) {
+        if (platforms.isEmpty()) {
+            return true;
+        }
+        Platform nodePlatform = Platform.of(node.path("Description").path("Platform"));
+        return !nodePlatform.isKnown()
                 || platforms.stream().anyMatch(platform -> !platform.isKnown() || platform.equals(nodePlatform));
     }
 }

@@ -2,7 +2,6 @@ package io.skep.swarm.service.placement;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.image.Platform;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +24,9 @@ public record PlatformEligibility(
      */
     public static Optional<PlatformEligibility> findMismatch(
             List<ObjectNode> nodes, Entries spec, List<Platform> imagePlatforms) {
-        List<String> allowedPlatforms = Values.textsOf(spec, "platforms");
-        List<ObjectNode> eligible = Constraint.eligibleNodes(nodes, Values.textsOf(spec, "constraints")).stream()
+
+        List<ObjectNode> eligible = Placement.of(spec).eligibleNodes(nodes).stream()
                 .filter(node -> platform(node).isKnown())
-                .filter(node -> allowedPlatforms.isEmpty()
-                        || allowedPlatforms.contains(platform(node).toString()))
                 .toList();
         List<String> incompatibleNodes = eligible.stream()
                 .filter(node -> !imagePlatforms.contains(platform(node)))

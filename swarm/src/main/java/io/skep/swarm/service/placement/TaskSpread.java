@@ -29,29 +29,43 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     public static TaskSpread of(ObjectNode service, List<ObjectNode> nodes, List<ObjectNode> tasks) {
         JsonNode spec = service.path("Spec");
         Placement placement = Placement.of(spec);
-        NodeCapacity capacity = NodeCapacity.of(spec, tasks);
         String id = service.path("ID").asString("");
+        Map<String, TaskClaim> held = new HashMap<>();
+        Map<String, Long> own = new HashMap<>();
+        for (ObjectNode task : tasks) {
+            if (task.path("DesiredState").asString("").equals("running")) {
+                String nodeId = task.path("NodeID").asString("");
+                held.merge(nodeId, TaskClaim.ofTask(task), TaskClaim::plus);
+                own.merge(nodeId, task.path("ServiceID").asString("").equals(id) ? 1L : 0L, Long::sum);
+            }
+        }
         SortedMap<String, Long> counts = new TreeMap<>();
         SortedMap<String, Boolean> hasCapacity = new TreeMap<>();
         List<ObjectNode> eligible = placement.eligibleNodes(nodes);
         for (ObjectNode node : eligible) {
             String nodeId = node.path("ID").asString("");
-            long count = tasks.stream()
-                    .filter(task -> task.path("ServiceID").asString("").equals(id))
-                    .filter(task -> NodeCapacity.isAssigned(task)
-                            && task.path("NodeID").asString("").equals(nodeId))
-                    .count();
+            long count = own.getOrDefault(nodeId, 0L);
             counts.put(nodeId, count);
             hasCapacity.put(
-                    nodeId, (placement.maxPerNode() == 0 || count < placement.maxPerNode()) && capacity.fitsOn(node));
+                    nodeId,
+                    placement
+                            .obstacleOn(node, held.getOrDefault(nodeId, TaskClaim.NONE), count)
+                            .isEmpty());
         }
-        List<String> preferences = new ArrayList<>();
-        spec.path("TaskTemplate")
-                .path("Placement")
-                .path("Preferences")
-                .forEach(preference -> preferences.add(
-                        preference.path("Spread").path("SpreadDescriptor").asString("")));
-        return new TaskSpread(counts, isEven(eligible, counts, hasCapacity, preferences));
+        return new TaskSpread(counts, isEven(eligible, counts, hasCapacity, preferences(spec)));
+    }
+
+    /** Returns the labels that a service spec spreads its tasks over, the most significant first. */
+    public static List<String> preferences(JsonNode spec) {
+        return spec.at("/TaskTemplate/Placement/Preferences")
+                .valueStream()
+                .map(preference -> preference.at("/Spread/SpreadDescriptor").asString(""))
+                .toList();
+    }
+
+    /** Returns the group that a node is in for a spread preference. */
+    public static String groupOf(JsonNode node, String preference) {
+        return new Constraint(preference, true, "").nodeValue(node);
     }
 
     /** Returns a string that is equal for equal task counts on the same nodes. */
@@ -66,9 +80,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
             List<String> preferences) {
         Map<String, List<ObjectNode>> groups = new HashMap<>();
         for (ObjectNode node : nodes) {
-            String group = preferences.isEmpty()
-                    ? node.path("ID").asString("")
-                    : new Constraint(preferences.getFirst(), true, "").nodeValue(node);
+            String group = preferences.isEmpty() ? node.path("ID").asString("") : groupOf(node, preferences.getFirst());
             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
         }
         long maxCount = groups.values().stream()

@@ -105,7 +105,7 @@ public final class ModeMapper {
     }
 
     /** Returns whether an Engine API service spec describes a job. */
-    static boolean isJob(JsonNode service) {
+    public static boolean isJob(JsonNode service) {
         return Set.of(REPLICATED_JOB, GLOBAL_JOB).contains(readMode(service.path("Mode")));
     }
 

@@ -26,6 +26,14 @@ class ConstraintTest {
         "node.id==n1, true",
         "node.hostname==Charlie, true",
         "node.ip==10.0.0.3, true",
+        "node.ip==10.0.0.0/24, true",
+        "node.ip!=10.0.0.0/24, false",
+        "node.ip==10.1.0.0/16, false",
+        "node.ip!=nonsense, false",
+        "Node.Labels.size==MEDIUM, true",
+        "node.labels.Size==medium, false",
+        "size==medium, false",
+        "node.size!=medium, false",
         "node.labels.size==medium, true",
         "node.labels.size!=medium, false",
         "node.labels.other!=x, true",
@@ -34,7 +42,7 @@ class ConstraintTest {
         "node.platform.arch==arm64, false",
     })
     void evaluates_constraints_like_the_scheduler(String text, boolean expected) {
-        assertThat(Constraint.parse(text).orElseThrow().matches(EngineJson.parse(NODE)))
+        assertThat(Constraint.parse(text).orElseThrow().mayMatch(EngineJson.parse(NODE)))
                 .isEqualTo(expected);
     }
 
@@ -45,7 +53,6 @@ class ConstraintTest {
         ((ObjectNode) down.path("Status")).put("State", "down");
         ObjectNode drained = ready.deepCopy();
         ((ObjectNode) drained.path("Spec")).put("Availability", "drain");
-        assertThat(Constraint.eligibleNodes(List.of(ready, down, drained), List.of("node.role==worker")))
-                .containsExactly(ready);
+        assertThat(Placement.schedulableNodes(List.of(ready, down, drained))).containsExactly(ready);
     }
 }

@@ -1,0 +1,104 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.impact.ServiceImpact.Effect;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.placement.LocalVolumes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Warns before a plan parts a service from its data or leaves its tasks without a node, and gives the plan the {@link
+ * SwarmImpact} that these warnings come from.
+ */
+public final class PlacementWarnings implements OrderRule {
+    private static final int MAX_NAMES = 5;
+
+    @Override
+    public Optional<Record> survey(ReadContext context) throws RemoteException, InterruptedException {
+        // The refresh has used a manager if any responds.
+        Optional<Managers.SearchResult.Reached> manager = Managers.remembered(context);
+        return manager.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SwarmSurvey.readForPlan(manager.get().engine()));
+    }
+
+    @Override
+    public Entries forecast(PlanContext context) {
+        return SwarmImpact.of(context).toStored();
+    }
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        PlannedSwarm swarm = new PlannedSwarm(context);
+        boolean dissolved =
+                swarm.nodes().stream().noneMatch(node -> node.after().isPresent());
+        for (ServiceForecast forecast : swarm.services()) {
+            ServiceImpact impact = forecast.impact();
+            if (impact.effects().contains(Effect.REMOVE) || (dissolved && !impact.managed())) {
+                continue;
+            }
+            String service = impact.managed()
+                    ? context.describe(impact.service())
+                    : "The service " + impact.service().name() + ", which skep does not manage,";
+            dataWarning(forecast, impact, service).ifPresent(warnings::add);
+            if (impact.unplaceable()) {
+                warnings.add(Diagnostic.warning(
+                                "Tasks will have no node",
+                                service
+                                        + " needs more tasks than the nodes can run after this plan. Those tasks will not run.")
+                        .withHint(
+                                "Compare its constraints, platforms, host-mode ports, reservations and max_per_node with the"
+                                        + " nodes' labels, roles, availability and size."));
+            }
+        }
+        return warnings;
+    }
+
+    private static Optional<Diagnostic> dataWarning(ServiceForecast forecast, ServiceImpact impact, String service) {
+        LocalVolumes volumes = new LocalVolumes(impact.volumes());
+        if (!impact.destroyedHosts().isEmpty()) {
+            return Optional.of(Diagnostic.warning(
+                            "A volume's data may be lost",
+                            "This plan removes or replaces " + names(forecast.destroyedHolders()) + ". " + service
+                                    + " uses " + volumes + ", and loses whatever it has stored there.")
+                    .withHint("Back up that data before you apply."));
+        } else if (impact.leftBehind().isEmpty()) {
+            return Optional.empty();
+        } else if (forecast.mayLeaveData(impact.effects())) {
+            return Optional.of(volumes.leftBehindWarning(service, cause(forecast, impact)));
+        }
+        return Optional.of(Diagnostic.warning(
+                        "Local volume data will be left behind",
+                        service + " no longer mounts " + forecast.unmounted() + ". The data stays on its node, unused.")
+                .withHint("If the service still needs that data, keep the mount or copy the data first."));
+    }
+
+    private static String cause(ServiceForecast forecast, ServiceImpact impact) {
+        if (!forecast.evicting().isEmpty()) {
+            return "After this plan, " + names(forecast.evicting()) + " may no longer meet a service's constraints.";
+        } else if (!forecast.interrupted().isEmpty()) {
+            return "This plan drains or restarts " + names(forecast.interrupted()) + ".";
+        } else if (impact.effects().equals(List.of(Effect.SCALE_DOWN))) {
+            return "This plan scales a service down, and the swarm chooses which tasks stop.";
+        }
+        return "This plan starts new tasks, and the swarm chooses their nodes.";
+    }
+
+    private static String names(List<PlannedNode> nodes) {
+        String listed = nodes.stream()
+                .limit(MAX_NAMES)
+                .map(node -> node.address().label())
+                .collect(Collectors.joining(", "));
+        return nodes.size() <= MAX_NAMES ? listed : listed + " and " + (nodes.size() - MAX_NAMES) + " more";
+    }
+}

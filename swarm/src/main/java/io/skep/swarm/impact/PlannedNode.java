@@ -1,0 +1,224 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.service.placement.Placement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A node before and after a plan, as documents of the Engine API that a {@link Placement} can evaluate.
+ *
+ * @param before empty if the node joins
+ * @param after empty if the node leaves
+ * @param interrupted whether the plan drains the node or stops its engine, for a while or for good
+ * @param hostDestroyed whether the plan removes or replaces its host
+ */
+public record PlannedNode(
+        Address address,
+        Optional<ObjectNode> before,
+        Optional<ObjectNode> after,
+        boolean interrupted,
+        boolean hostDestroyed) {
+    /** Returns the nodes of the topology, of the state and of the survey, whether or not the plan covers them. */
+    public static List<PlannedNode> all(PlanContext context) {
+        Map<String, ObjectNode> surveyed = new TreeMap<>();
+        context.survey(SwarmSurvey.class)
+                .ifPresent(survey -> survey.nodes()
+                        .forEach(node -> surveyed.put(node.path("ID").asString(""), node)));
+        List<PlannedNode> nodes = new ArrayList<>();
+        for (Address address : context.addresses("node")) {
+            Entries outputs =
+                    context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
+            Optional<ObjectNode> before = NodeDocument.id(outputs)
+                    .map(surveyed::remove)
+                    .or(() -> valuesBefore(context, address)
+                            .map(values -> fromAttributes(context, address, values, outputs)));
+            nodes.add(of(context, address, before));
+        }
+        surveyed.forEach((id, node) ->
+                nodes.add(new PlannedNode(Address.of("node", id), Optional.of(node), Optional.of(node), false, false)));
+        return nodes;
+    }
+
+    private static PlannedNode of(PlanContext context, Address address, Optional<ObjectNode> before) {
+        Change change = context.change(address);
+        boolean hostDestroyed = destroys(context.change(address.as("host")));
+        Optional<ObjectNode> after = switch (change) {
+            case Change.Delete _ -> Optional.empty();
+            case Change.Forget _ -> before.filter(_ -> !hostDestroyed);
+            case Change.NoOp _ -> before.map(node -> withEngineLabels(context, address, node.deepCopy()));
+            case Change.Update update ->
+                before.map(node -> withSettings(context, node.deepCopy(), update.differences(), address));
+            case Change.Create _ ->
+                Optional.of(withSettings(
+                        context,
+                        before.map(ObjectNode::deepCopy).orElseGet(() -> joining(context, address)),
+                        List.of(),
+                        address));
+            case Change.Replace _ -> {
+                ObjectNode node = joining(context, address);
+                before.filter(_ -> !hostDestroyed).ifPresent(former -> {
+                    node.set("Description", former.path("Description").deepCopy());
+                    node.set("Status", former.path("Status"));
+                });
+                yield Optional.of(withSettings(context, node, List.of(), address));
+            }
+        };
+        Change engine = context.change(address.as("engine"));
+        boolean interrupted = destroys(change)
+                || hostDestroyed
+                || destroys(engine)
+                || EngineOutage.isPlanned(context, address)
+                || (after.filter(PlannedNode::mayBeDrained).isPresent()
+                        && before.filter(PlannedNode::mayBeDrained).isEmpty());
+        return new PlannedNode(address, before, after, interrupted && before.isPresent(), hostDestroyed);
+    }
+
+    /** Returns the attributes of a resource before the apply, or empty if it does not exist. */
+    static Optional<Entries> valuesBefore(PlanContext context, Address address) {
+        return switch (context.observed(address)) {
+            case Observed.Present present -> Optional.of(present.values());
+            case Observed.Absent _, Observed.Foreign _ -> Optional.empty();
+            case Observed.Unreachable _ ->
+                switch (context.change(address)) {
+                    case Change.Update update -> Optional.of(update.before());
+                    case Change.Delete delete -> Optional.of(delete.before());
+                    default -> context.spec(address);
+                };
+        };
+    }
+
+    private static boolean destroys(Change change) {
+        return change instanceof Change.Delete || change instanceof Change.Replace;
+    }
+
+    private static ObjectNode joining(PlanContext context, Address address) {
+        ObjectNode node = EngineJson.object();
+        String name = context.spec(address.as("host"))
+                .flatMap(host -> Values.textOf(host, "name"))
+                .orElse(address.label());
+        node.putObject("Description").put("Hostname", name);
+        valuesBefore(context, address.as("engine"))
+                .ifPresent(engine -> putLabels(node.withObject("/Description/Engine"), engine, List.of()));
+        return node;
+    }
+
+    private static ObjectNode fromAttributes(PlanContext context, Address address, Entries values, Entries outputs) {
+        ObjectNode node = joining(context, address);
+        NodeDocument.id(outputs).ifPresent(id -> node.put("ID", id));
+        Values.textOf(outputs, "address")
+                .ifPresent(ip -> node.putObject("Status").put("Addr", ip));
+        Values.textOf(outputs, "hostname")
+                .ifPresent(name -> node.withObject("/Description").put("Hostname", name));
+        putSpec(node, values, List.of());
+        return node;
+    }
+
+    private static ObjectNode withSettings(
+            PlanContext context, ObjectNode node, List<Difference> differences, Address address) {
+        Entries desired = context.spec(address).orElse(Entries.NONE);
+        if (Values.boolOf(desired, NodeDocument.EXCLUSIVE).orElse(false)) {
+            node.withObject("/Spec").remove("Labels");
+        }
+        putSpec(node, desired, differences);
+        return withEngineLabels(context, address, node);
+    }
+
+    private static void putSpec(ObjectNode node, Entries values, List<Difference> differences) {
+        ObjectNode spec = node.withObject("/Spec");
+        spec.set("Role", textOrUnknown(values, "role"));
+        spec.set("Availability", textOrUnknown(values, "availability"));
+        putLabels(spec, values, differences);
+    }
+
+    private static ObjectNode withEngineLabels(PlanContext context, Address address, ObjectNode node) {
+        ObjectNode engine = node.withObject("/Description/Engine");
+        switch (context.change(address.as("engine"))) {
+            // An interrupted update may have removed labels from the file that the engine has yet to read.
+            case Change.Update update ->
+                putLabels(
+                        context.isPending(update.address()) ? engine.removeAll() : engine,
+                        update.after(),
+                        update.differences());
+            case Change.Replace replace -> putLabels(engine.removeAll(), replace.after(), List.of());
+            case Change.Create create -> putLabels(engine.removeAll(), create.after(), List.of());
+            case Change.NoOp _, Change.Delete _, Change.Forget _ -> {}
+        }
+        return node;
+    }
+
+    /** Sets and removes labels as the steps do, which keep those that the topology has never set. */
+    private static void putLabels(ObjectNode owner, Entries values, List<Difference> differences) {
+        if (OpaqueValues.isUnknown(Values.revealed(values.get("labels")))) {
+            owner.putNull("Labels");
+            return;
+        }
+        ObjectNode labels = owner.path("Labels") instanceof ObjectNode existing ? existing : owner.putObject("Labels");
+        OwnerLabels.remove(labels, OwnerLabels.removedLabels(differences));
+        Entries desired = Values.entriesOf(values, "labels");
+        desired.entries().keySet().forEach(key -> labels.set(key, textOrUnknown(desired, key)));
+    }
+
+    private static JsonNode textOrUnknown(Entries values, String key) {
+        return Values.textOf(values, key)
+                .<JsonNode>map(JsonNodeFactory.instance::stringNode)
+                .orElse(NullNode.getInstance());
+    }
+
+    private static boolean mayBeDrained(JsonNode node) {
+        return mayBe("drain", node);
+    }
+
+    /** Returns whether a node's availability is the given one, or is not known yet. */
+    public static boolean mayBe(String availability, JsonNode node) {
+        return node.path("Spec").path("Availability").asString(availability).equals(availability);
+    }
+
+    /** Returns the node's ID before the plan, or an empty string if it is not known. */
+    String id() {
+        return before.map(node -> node.path("ID").asString("")).orElse("");
+    }
+
+    /** Returns the node before and after the plan, as far as it exists. */
+    Stream<ObjectNode> states() {
+        return Stream.concat(before.stream(), after.stream());
+    }
+
+    /** Returns whether the plan may change the node so that it breaks one of the constraints. */
+    boolean mayStopSatisfying(Placement placement) {
+        return before.isPresent()
+                && after.isPresent()
+                && placement.constraints().stream()
+                        .anyMatch(constraint -> constraint.mayBreak(before.get(), after.get()));
+    }
+
+    /**
+     * Returns whether the node may be given a task at some moment of the apply. Its role, labels and engine labels
+     * change one after the other, so each constraint may be satisfied by either state.
+     */
+    boolean mayReceive(Placement placement) {
+        Placement unconstrained = placement.retaining(_ -> false);
+        return states().anyMatch(node -> mayBe("active", node))
+                && states().anyMatch(node -> unconstrained.capacityOf(node) > 0)
+                && placement.constraints().stream().allMatch(constraint -> states().anyMatch(constraint::mayMatch));
+    }
+}

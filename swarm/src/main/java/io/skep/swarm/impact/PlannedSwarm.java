@@ -1,0 +1,104 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The nodes and services of a swarm before and after a plan. Has no side effects. */
+public final class PlannedSwarm {
+    private final PlanContext context;
+    private final Optional<SwarmSurvey> survey;
+    private final List<PlannedNode> nodes;
+    private final boolean hasNewHosts;
+
+    public PlannedSwarm(PlanContext context) {
+        this.context = context;
+        this.survey = context.survey(SwarmSurvey.class);
+        this.nodes = PlannedNode.all(context);
+        this.hasNewHosts = nodes.stream()
+                .anyMatch(node -> node.after().isPresent() && (node.before().isEmpty() || node.hostDestroyed()));
+    }
+
+    PlanContext context() {
+        return context;
+    }
+
+    List<PlannedNode> nodes() {
+        return nodes;
+    }
+
+    /** Returns whether every service that the plan's changes of nodes could affect is known. */
+    boolean isFullyKnown() {
+        return survey.isPresent()
+                || nodes.stream()
+                        .noneMatch(node -> node.interrupted()
+                                || (node.before().isPresent()
+                                        && !(context.change(node.address()) instanceof Change.NoOp
+                                                && context.change(node.address().as("engine"))
+                                                        instanceof Change.NoOp)));
+    }
+
+    /** Returns a forecast for every service of the topology, of the state and of the survey. */
+    List<ServiceForecast> services() {
+        Map<String, ObjectNode> surveyed = new TreeMap<>();
+        survey.ifPresent(read -> read.services()
+                .forEach(service -> surveyed.put(service.at("/Spec/Name").asString(""), service)));
+        List<ServiceForecast> services = new ArrayList<>();
+        for (Address address : context.addresses("service")) {
+            Optional<Entries> before = PlannedNode.valuesBefore(context, address);
+            Optional<ObjectNode> document = before.map(_ -> surveyed.remove(ObjectNames.dockerName(address)));
+            services.add(forecast(address, true, before, context.change(address), document));
+        }
+        surveyed.forEach((name, document) -> {
+            Address address = Address.of("service", name);
+            Entries values = ServiceDocument.read(document, Entries.NONE, Map.of(), Map.of());
+            services.add(
+                    forecast(address, false, Optional.of(values), new Change.NoOp(address), Optional.of(document)));
+        });
+        return services;
+    }
+
+    private ServiceForecast forecast(
+            Address address, boolean managed, Optional<Entries> before, Change change, Optional<ObjectNode> document) {
+        return new ServiceForecast(
+                this,
+                new ServiceUpdate(
+                        address,
+                        before,
+                        change,
+                        document.filter(SwarmSurvey::hasUnfinishedUpdate).isPresent()),
+                managed,
+                document.flatMap(service -> survey.flatMap(read -> read.nodesOfTasks(service))));
+    }
+
+    /**
+     * Returns the placement of a service without the constraints that skep cannot decide. If no node is known to
+     * satisfy one, its value may come from something that skep has not read: a label that was set by hand, or the name
+     * that a new host will report.
+     */
+    public Placement placementOf(Entries service) {
+        return Placement.of(service)
+                .retaining(constraint -> (survey.isPresent() && (!hasNewHosts || constraint.isAboutNodeSpec()))
+                        || nodes.stream().flatMap(PlannedNode::states).anyMatch(constraint::mayMatch));
+    }
+
+    /** Returns how many tasks each node can run after the apply. Nodes that can take none are left out. */
+    public List<Long> capacities(Placement placement) {
+        return nodes.stream()
+                .flatMap(node -> node.after().stream())
+                .filter(node -> PlannedNode.mayBe("active", node))
+                .map(placement::capacityOf)
+                .filter(capacity -> capacity > 0)
+                .toList();
+    }
+}

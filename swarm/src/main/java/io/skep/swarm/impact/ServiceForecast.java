@@ -1,0 +1,288 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.impact.ServiceImpact.Effect;
+import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.service.spec.NetworkMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Works out what a plan may do to one service. Has no side effects.
+ *
+ * <p>Tasks can move before a saved plan is applied, so the service counts as having tasks and data on every node that
+ * its placement allows, and on any other node where a task was found.
+ */
+final class ServiceForecast {
+    private final PlannedSwarm swarm;
+    private final ServiceUpdate update;
+    private final boolean managed;
+    private final Optional<Set<String>> taskNodes;
+    private final Entries before;
+    private final Entries after;
+    private final Placement former;
+    private final Placement next;
+
+    /** The nodes that may hold the service's data. */
+    private final List<PlannedNode> holders;
+
+    /** The nodes that may run its tasks. */
+    private final List<PlannedNode> hosts;
+
+    /** Creates a forecast. {@code taskNodes} has the IDs of the nodes that ran the tasks, if those were read. */
+    ServiceForecast(PlannedSwarm swarm, ServiceUpdate update, boolean managed, Optional<List<String>> taskNodes) {
+        this.swarm = swarm;
+        this.update = update;
+        this.managed = managed;
+        this.taskNodes = taskNodes.map(Set::copyOf);
+        this.before = update.before().orElse(Entries.NONE);
+        this.after = update.after().orElse(Entries.NONE);
+        this.former = swarm.placementOf(before);
+        this.next = update.deploys() ? swarm.placementOf(after) : former;
+        // A task stays on its node if only the platforms or the limit per node change, so those rule out no node.
+        Placement lasting = new Placement(former.constraints(), List.of(), 0, former.claim());
+        this.holders = update.before().isEmpty()
+                ? List.of()
+                : swarm.nodes().stream()
+                        .filter(node -> hasTask(node)
+                                || node.before()
+                                        .filter(state -> lasting.capacityOf(state) > 0)
+                                        .isPresent())
+                        .toList();
+        boolean runs = ServiceUpdate.hasLastingTasks(before);
+        this.hosts = holders.stream()
+                .filter(node -> hasTask(node)
+                        || (runs
+                                && node.before()
+                                        .filter(state ->
+                                                PlannedNode.mayBe("active", state) || PlannedNode.mayBe("pause", state))
+                                        .isPresent()))
+                .toList();
+    }
+
+    private boolean hasTask(PlannedNode node) {
+        return taskNodes.filter(ids -> ids.contains(node.id())).isPresent();
+    }
+
+    ServiceImpact impact() {
+        List<Effect> effects = effects();
+        LocalVolumes volumes = LocalVolumes.of(before);
+        List<String> attributes = new ArrayList<>(update.attributes());
+        if (isMovedToAnotherNetwork() && attributes.stream().noneMatch(name -> name.startsWith("network"))) {
+            attributes.add("networks");
+        }
+        return new ServiceImpact(
+                update.address(),
+                managed,
+                effects,
+                attributes,
+                volumes.names(),
+                (!volumes.isEmpty() && mayLeaveData(effects) ? volumes : unmounted()).names(),
+                volumes.isEmpty()
+                        ? List.of()
+                        : destroyedHolders().stream()
+                                .map(node -> node.address().as("host"))
+                                .toList(),
+                isUnplaceable(effects));
+    }
+
+    private List<Effect> effects() {
+        List<Effect> effects = new ArrayList<>(update.effects(swarm.context()));
+        if (update.before().isEmpty() || effects.contains(Effect.REMOVE) || effects.contains(Effect.REPLACE)) {
+            return effects;
+        }
+        if (isMovedToAnotherNetwork()) {
+            effects.add(Effect.RESTART);
+        }
+        if (!evicting().isEmpty()) {
+            effects.add(Effect.RELOCATE);
+        }
+        if (!interrupted().isEmpty()) {
+            effects.add(Effect.RESCHEDULE);
+        }
+        if (!hosts.isEmpty() && losesClusterVolume()) {
+            effects.add(Effect.DETACH);
+        }
+        return effects;
+    }
+
+    /** Returns the nodes that go out of service under the service's tasks. */
+    List<PlannedNode> interrupted() {
+        return hosts.stream().filter(PlannedNode::interrupted).toList();
+    }
+
+    /**
+     * Returns the nodes whose change may make the swarm's constraint enforcer stop a task. The service's own update can
+     * come before or after that change, so both its old and its new constraints count.
+     */
+    List<PlannedNode> evicting() {
+        return hosts.stream()
+                .filter(node -> node.mayStopSatisfying(former) || node.mayStopSatisfying(next) || isStrayOn(node))
+                .toList();
+    }
+
+    /** A task on a node that already breaks its constraints stays there only until the node is updated or activated. */
+    private boolean isStrayOn(PlannedNode node) {
+        return node.before().filter(former::satisfiesConstraints).isEmpty()
+                && !(swarm.context().change(node.address()) instanceof Change.NoOp
+                        && swarm.context().change(node.address().as("engine")) instanceof Change.NoOp);
+    }
+
+    List<PlannedNode> destroyedHolders() {
+        return holders.stream().filter(PlannedNode::hostDestroyed).toList();
+    }
+
+    /** Replacing a network updates every managed service on it, even one that the plan leaves out. */
+    private boolean isMovedToAnotherNetwork() {
+        PlanContext context = swarm.context();
+        if (!managed
+                || update.before().isEmpty()
+                || update.after().isEmpty()
+                || update.change() instanceof Change.Replace) {
+            return false;
+        }
+        List<Address> attached = new ArrayList<>(NetworkMapper.dependencies(before));
+        attached.addAll(
+                NetworkMapper.dependencies(context.spec(update.address()).orElse(Entries.NONE)));
+        return context.addresses("network").stream()
+                .filter(network -> attached.contains(network.withoutDeposedSuffix()))
+                .anyMatch(network -> context.change(network) instanceof Change.Replace
+                        || (network.isDeposed() && context.change(network) instanceof Change.Delete));
+    }
+
+    private boolean losesClusterVolume() {
+        PlanContext context = swarm.context();
+        Set<String> sources = LocalVolumes.mounts(before)
+                .filter(mount -> Values.textOf(mount, "type").equals(Optional.of("cluster")))
+                .flatMap(mount -> Values.textOf(mount, "source").stream())
+                .collect(Collectors.toSet());
+        return !sources.isEmpty()
+                && context.addresses("volume").stream()
+                        .filter(volume -> sources.contains(ObjectNames.dockerName(volume.withoutDeposedSuffix()))
+                                || PlannedNode.valuesBefore(context, volume)
+                                        .flatMap(values -> Values.textOf(values, "group"))
+                                        .filter(group -> sources.contains("group:" + group))
+                                        .isPresent())
+                        .anyMatch(volume -> switch (context.change(volume)) {
+                            case Change.Delete _, Change.Replace _ -> true;
+                            case Change.Update change ->
+                                Values.textOf(change.after(), "availability")
+                                        .orElse("drain")
+                                        .equals("drain");
+                            case Change.NoOp _, Change.Create _, Change.Forget _ -> false;
+                        });
+    }
+
+    /** Returns the local data that the service no longer mounts after the apply. */
+    LocalVolumes unmounted() {
+        return LocalVolumes.unmountedBy(before, after);
+    }
+
+    /** Returns whether a task may start on another node than the one with its data, or stop while others run on. */
+    boolean mayLeaveData(List<Effect> effects) {
+        if (update.after().isEmpty()) {
+            return false;
+        }
+        List<PlannedNode> receivers = receivers(next);
+        if (isResumed(receivers)) {
+            return holders.isEmpty() ? swarm.nodes().size() > 1 : differ(holders, receivers);
+        }
+        if (ModeMapper.isGlobal(before) && ModeMapper.isGlobal(after)) {
+            // The tasks of a global service never move, but one may end while another starts on a further node.
+            return !hosts.containsAll(receivers) && hosts.stream().anyMatch(this::mayEndForGood);
+        }
+        List<PlannedNode> displacing =
+                Stream.concat(interrupted().stream(), evicting().stream()).toList();
+        return differ(displacing, receivers)
+                || differ(displacing, receivers(former))
+                || differ(replacedOn(effects), receivers)
+                || (effects.contains(Effect.SCALE_DOWN) && ServiceUpdate.hasLastingTasks(after) && hosts.size() > 1);
+    }
+
+    /** Returns whether the plan gives tasks to a service that has none, because it was scaled to 0 or had no node. */
+    private boolean isResumed(List<PlannedNode> receivers) {
+        boolean idle = taskNodes.map(Set::isEmpty).orElse(hosts.isEmpty());
+        return idle
+                && ServiceUpdate.hasLastingTasks(after)
+                && !receivers.isEmpty()
+                && (update.deploys()
+                        || receivers.stream()
+                                .anyMatch(node -> node.before()
+                                        .filter(state ->
+                                                PlannedNode.mayBe("active", state) && former.capacityOf(state) > 0)
+                                        .isEmpty()));
+    }
+
+    private boolean mayEndForGood(PlannedNode node) {
+        return node.after()
+                        .filter(state -> !PlannedNode.mayBe("drain", state) && next.satisfiesConstraints(state))
+                        .isEmpty()
+                || node.mayStopSatisfying(next);
+    }
+
+    /**
+     * Returns the nodes on which the service's own update replaces tasks. Only here does it count where the tasks were
+     * found: constraining a service to the node that has its data must not look like a risk to that data.
+     */
+    private List<PlannedNode> replacedOn(List<Effect> effects) {
+        List<PlannedNode> found = hosts.stream().filter(this::hasTask).toList();
+        List<PlannedNode> running = ModeMapper.isJob(before) ? holders : found.isEmpty() ? hosts : found;
+        if (effects.contains(Effect.RESTART) || effects.contains(Effect.REPLACE)) {
+            return running;
+        }
+        Placement exact = Placement.of(after);
+        return update.attributes().isEmpty()
+                ? List.of()
+                : running.stream()
+                        .filter(node -> OpaqueValues.containsUnknown(after.get("constraints"))
+                                || !node.states().allMatch(exact::satisfiesConstraints))
+                        .toList();
+    }
+
+    private List<PlannedNode> receivers(Placement placement) {
+        return swarm.nodes().stream().filter(node -> node.mayReceive(placement)).toList();
+    }
+
+    /** Returns whether a task can leave one of the first nodes for another one among the second. */
+    private static boolean differ(List<PlannedNode> from, List<PlannedNode> to) {
+        return from.stream()
+                .anyMatch(origin ->
+                        to.stream().anyMatch(target -> !target.address().equals(origin.address())));
+    }
+
+    /** Returns whether the plan deploys the service, or takes nodes from it, so that some task has no node. */
+    private boolean isUnplaceable(List<Effect> effects) {
+        if (update.after().isEmpty()
+                || !ServiceUpdate.hasLastingTasks(after)
+                || (!update.deploys() && effects.isEmpty())
+                || swarm.nodes().stream().noneMatch(node -> node.after().isPresent())) {
+            return false;
+        }
+        long capacity =
+                swarm.capacities(next).stream().mapToLong(Long::longValue).sum();
+        if (!effects.contains(Effect.RESTART) && !effects.contains(Effect.REPLACE)) {
+            // A paused node takes no tasks, but keeps those that it has.
+            capacity += hosts.stream()
+                    .filter(node -> !node.interrupted())
+                    .flatMap(node -> node.after().stream())
+                    .filter(state -> PlannedNode.mayBe("pause", state))
+                    .mapToLong(next::capacityOf)
+                    .sum();
+        }
+        return ModeMapper.isGlobal(after)
+                ? capacity == 0 && !hosts.isEmpty()
+                : capacity < ServiceUpdate.replicas(after).orElse(0L);
+    }
+}

@@ -1,0 +1,103 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a plan may do to the tasks and the data of one service. It is an upper bound, and holds no sensitive value.
+ *
+ * @param service the service's address; for one that skep does not manage, {@code service.} and its name
+ * @param effects every way in which the plan may stop tasks, the most sweeping first
+ * @param attributes the changed attributes that make an update replace tasks
+ * @param volumes all of the service's local volumes and bind mounts
+ * @param leftBehind those of them whose data may stay on a node while the tasks that used it run elsewhere, or end
+ * @param destroyedHosts the hosts that the plan destroys and that may hold some of the service's data
+ * @param unplaceable whether the nodes cannot run all of the service's tasks after the apply
+ */
+public record ServiceImpact(
+        Address service,
+        boolean managed,
+        List<Effect> effects,
+        List<String> attributes,
+        List<String> volumes,
+        List<String> leftBehind,
+        List<Address> destroyedHosts,
+        boolean unplaceable) {
+    /** What happens to the tasks. */
+    public enum Effect {
+        /** The service is removed. */
+        REMOVE("remove"),
+        /** The service is removed and created again, so it is down in between. */
+        REPLACE("replace"),
+        /** A rolling update replaces every task. */
+        RESTART("restart"),
+        /** The service's placement or a node changes, so the swarm stops the tasks whose nodes no longer qualify. */
+        RELOCATE("relocate"),
+        /** The service may have tasks on a node that goes out of service. */
+        RESCHEDULE("reschedule"),
+        /** A cluster volume that the service mounts is drained, which stops the tasks that use it. */
+        DETACH("detach"),
+        /** The service gets fewer replicas. The swarm chooses which tasks stop. */
+        SCALE_DOWN("scale_down");
+
+        private final String key;
+
+        Effect(String key) {
+            this.key = key;
+        }
+
+        /** Returns the name that saved plans and JSON output use. */
+        public String key() {
+            return key;
+        }
+    }
+
+    public ServiceImpact {
+        effects = effects.stream().distinct().sorted().toList();
+        attributes = List.copyOf(attributes);
+        volumes = List.copyOf(volumes);
+        leftBehind = List.copyOf(leftBehind);
+        destroyedHosts = List.copyOf(destroyedHosts);
+    }
+
+    /** Returns whether the plan leaves the service and its data alone. */
+    boolean isEmpty() {
+        return effects.isEmpty() && leftBehind.isEmpty() && destroyedHosts.isEmpty() && !unplaceable;
+    }
+
+    /** Returns the form in which a plan stores this. The keys belong to the format of saved plans. */
+    Entries toStored() {
+        return Entries.NONE
+                .with("address", Values.text(service.toString()))
+                .with("managed", Values.bool(managed))
+                .with("effects", Values.texts(effects.stream().map(Effect::key).toList()))
+                .with("attributes", Values.texts(attributes))
+                .with("volumes", Values.texts(volumes))
+                .with("left_behind", Values.texts(leftBehind))
+                .with(
+                        "destroyed_hosts",
+                        Values.texts(
+                                destroyedHosts.stream().map(Address::toString).toList()))
+                .with("unplaceable", Values.bool(unplaceable));
+    }
+
+    static ServiceImpact fromStored(Entries stored) {
+        List<String> effects = Values.textsOf(stored, "effects");
+        return new ServiceImpact(
+                Address.parse(Values.textOf(stored, "address").orElseThrow()),
+                Values.boolOf(stored, "managed").orElseThrow(),
+                Stream.of(Effect.values())
+                        .filter(effect -> effects.contains(effect.key()))
+                        .toList(),
+                Values.textsOf(stored, "attributes"),
+                Values.textsOf(stored, "volumes"),
+                Values.textsOf(stored, "left_behind"),
+                Values.textsOf(stored, "destroyed_hosts").stream()
+                        .map(Address::parse)
+                        .toList(),
+                Values.boolOf(stored, "unplaceable").orElseThrow());
+    }
+}

@@ -1,0 +1,62 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a plan may do to the services of the swarm, including those that the plan leaves out and those that skep does
+ * not manage.
+ *
+ * @param services the services that the plan may affect, in address order
+ * @param complete false if the plan changes nodes but the swarm was not surveyed, so that other services may be affected
+ */
+public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
+    private static final String SERVICES = "services";
+    private static final String COMPLETE = "services_complete";
+
+    public SwarmImpact {
+        services = List.copyOf(services);
+    }
+
+    /** Forecasts the impact of a plan. Has no side effects. */
+    public static SwarmImpact of(PlanContext context) {
+        return of(new PlannedSwarm(context));
+    }
+
+    static SwarmImpact of(PlannedSwarm swarm) {
+        return new SwarmImpact(
+                swarm.services().stream()
+                        .map(ServiceForecast::impact)
+                        .filter(impact -> !impact.isEmpty())
+                        .sorted(Comparator.comparing(ServiceImpact::service))
+                        .toList(),
+                swarm.isFullyKnown());
+    }
+
+    /** Returns the entries that a plan stores among its forecasts. */
+    public Entries toStored() {
+        return Entries.NONE
+                .with(
+                        SERVICES,
+                        new Value.Items(services.stream()
+                                .<Value>map(ServiceImpact::toStored)
+                                .toList()))
+                .with(COMPLETE, Values.bool(complete));
+    }
+
+    /** Reads the impact from a plan's forecasts. Returns empty for a plan that has none, as those of format 2. */
+    public static Optional<SwarmImpact> fromStored(Entries forecasts) {
+        return Values.boolOf(forecasts, COMPLETE)
+                .map(complete -> new SwarmImpact(
+                        Values.itemsOf(forecasts, SERVICES).stream()
+                                .map(Entries.class::cast)
+                                .map(ServiceImpact::fromStored)
+                                .toList(),
+                        complete));
+    }
+}

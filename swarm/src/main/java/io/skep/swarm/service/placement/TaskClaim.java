@@ -1,0 +1,103 @@
+package io.skep.swarm.service.placement;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What one or more tasks hold on their node, so that other tasks cannot have it. A node that does not report its
+ * resources has enough of them.
+ *
+ * @param nanoCpus the reserved CPU, in billionths of a CPU
+ * @param memoryBytes the reserved memory
+ * @param hostPorts the fixed ports that are published in host mode, such as {@code 80/tcp}
+ */
+public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) {
+    /** What an empty node holds. */
+    public static final TaskClaim NONE = new TaskClaim(0, 0, Set.of());
+
+    public TaskClaim {
+        hostPorts = Set.copyOf(hostPorts);
+    }
+
+    /** Reads what a task from the Engine API holds. */
+    public static TaskClaim ofTask(JsonNode task) {
+        return of(task.path("Spec"), task.path("Status").path("PortStatus").path("Ports"));
+    }
+
+    static TaskClaim of(JsonNode template, JsonNode ports) {
+        JsonNode reservations = template.path("Resources").path("Reservations");
+        return new TaskClaim(
+                reservations.path("NanoCPUs").asLong(0),
+                reservations.path("MemoryBytes").asLong(0),
+                ports.valueStream()
+                        .filter(port -> port.path("PublishMode").asString("").equals("host"))
+                        .filter(port -> port.path("PublishedPort").asLong(0) != 0)
+                        .map(port -> port.path("PublishedPort").asLong(0) + "/"
+                                + port.path("Protocol").asString("tcp"))
+                        .collect(Collectors.toSet()));
+    }
+
+    static TaskClaim of(Entries service) {
+        Entries reservations = Values.entriesOf(Values.entriesOf(service, "resources"), "reservations");
+        Set<String> ports = new HashSet<>();
+        for (Value item : Values.itemsOf(service, "port")) {
+            if (Values.revealed(item) instanceof Entries port
+                    && Values.textOf(port, "mode").equals(Optional.of("host"))) {
+                Values.longOf(port, "published")
+                        .filter(published -> published != 0)
+                        .ifPresent(published -> ports.add(published + "/"
+                                + Values.textOf(port, "protocol").orElse("tcp")));
+            }
+        }
+        return new TaskClaim(
+                Values.revealed(reservations.get("cpus")) instanceof Value.Numeric cpus
+                        ? cpus.number().movePointRight(9).longValue()
+                        : 0,
+                Values.longOf(reservations, "memory").orElse(0L),
+                ports);
+    }
+
+    /** Returns what this and the other claim hold together. */
+    public TaskClaim plus(TaskClaim other) {
+        Set<String> ports = new HashSet<>(hostPorts);
+        ports.addAll(other.hostPorts);
+        return new TaskClaim(nanoCpus + other.nanoCpus, memoryBytes + other.memoryBytes, ports);
+    }
+
+    /** Returns whether any CPU or memory is reserved. */
+    public boolean reserves() {
+        return nanoCpus > 0 || memoryBytes > 0;
+    }
+
+    /** Returns whether the two claims cannot be on one node because of a port. */
+    public boolean sharesPortWith(TaskClaim other) {
+        return !Collections.disjoint(hostPorts, other.hostPorts);
+    }
+
+    boolean fitsBeside(TaskClaim held, JsonNode node) {
+        return timesBeside(held, node) > 0;
+    }
+
+    /** Returns how many such claims fit on an empty node. */
+    long timesOn(JsonNode node) {
+        return Math.min(timesBeside(NONE, node), hostPorts.isEmpty() ? Integer.MAX_VALUE : 1);
+    }
+
+    private long timesBeside(TaskClaim held, JsonNode node) {
+        JsonNode total = node.path("Description").path("Resources");
+        return Math.min(
+                times(nanoCpus, held.nanoCpus, total.path("NanoCPUs")),
+                times(memoryBytes, held.memoryBytes, total.path("MemoryBytes")));
+    }
+
+    private static long times(long wanted, long held, JsonNode total) {
+        return wanted <= 0 || !total.isNumber() ? Integer.MAX_VALUE : (total.asLong(0) - held) / wanted;
+    }
+}
