@@ -54,7 +54,9 @@ class LostManagersTest {
         world.cut("m-2", Duration.ofHours(1));
 
         assertThat(runExpecting(1, "status"))
-                .contains("lost quorum: only 1 of its 3 managers responds (m-0)", "skep -chdir=" + directory + " swarm recover");
+                .contains(
+                        "lost quorum: only 1 of its 3 managers responds (m-0)",
+                        "skep -chdir=" + directory + " swarm recover");
         assertThat(runExpecting(1, "plan")).contains("lost quorum", "skep -chdir=" + directory + " swarm recover");
         assertThat(runExpecting(1, "apply", "-auto-approve")).contains("lost quorum");
     }

@@ -61,22 +61,43 @@ class UiBrowserTest {
             assertNoMarkup();
 
             ObjectNode service = EngineJson.object().put("Name", "<b>name</b>");
-            service.withObject("/TaskTemplate/ContainerSpec").put("Image", "other:1");
+            service.withObject("/TaskTemplate/ContainerSpec")
+                    .put("Image", "other:1")
+                    .put("User", MARKUP)
+                    .putArray("Mounts")
+                    .addObject()
+                    .put("Type", "volume")
+                    .put("Source", "<b>data</b>")
+                    .put("Target", "/data");
+            service.withObject("/Labels").put("com.docker.stack.namespace", "<b>stack</b>");
             ui.swarm().makeByHand("services", service);
             press(Keys.ESCAPE);
             awaitText("<b>name</b>");
             assertNoMarkup();
 
+            press("4");
+            awaitText("All stacks");
+            press("j", Keys.ENTER);
+            awaitText("Services of the stack");
+            awaitText("<b>data</b>");
+            assertNoMarkup();
+            press("j", Keys.ENTER);
+            awaitText("Definition");
+            assertThat(text()).contains(MARKUP, "source = <b>data</b>, target = /data");
+            assertNoMarkup();
+
             for (Map.Entry<String, String> view : Map.of(
                             "2",
                             "All hosts",
-                            "4",
-                            "ingress",
                             "5",
-                            "By expiry",
+                            "All volumes",
                             "6",
-                            "No drift.",
+                            "ingress",
                             "7",
+                            "By expiry",
+                            "8",
+                            "No drift.",
+                            "9",
                             "Doctor found nothing.")
                     .entrySet()) {
                 press(view.getKey());
@@ -92,6 +113,22 @@ class UiBrowserTest {
                     .as("script errors and violations of the content security policy")
                     .extracting(LogEntry::getMessage)
                     .isEmpty();
+
+            service.put("Name", "stuck")
+                    .withObject("/TaskTemplate/Placement")
+                    .putArray("Constraints")
+                    .add("node.labels.gpu==yes");
+            ui.swarm().makeByHand("services", service);
+            awaitText("Service stuck is down");
+            browser.findElement(By.linkText("Service stuck is down")).click();
+            awaitText("Why no node is suitable");
+            assertThat(text())
+                    .contains(
+                            "does not satisfy the constraint on node.labels.gpu",
+                            "is down, with availability active",
+                            "node.labels.gpu==yes");
+            assertThat(browser.manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+            press("1");
 
             ui.stopServer();
             awaitText("The data below is stale.");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.EngineJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests what {@code skep ui} serves. {@link UiBrowserTest} tests the page that renders it. */
 class UiTest {
@@ -142,6 +144,90 @@ class UiTest {
                     .extracting(JsonNode::asString)
                     .containsExactly("dynamic->53/udp (host mode)", "8080->80/tcp");
         }
+    }
+
+    @Test
+    void a_definition_shows_only_the_free_text_that_the_topology_has_unmarked() throws Exception {
+        // This is too short for redaction, so only its mark can hide it.
+        Files.writeString(directory.resolve("pin.txt"), "q7z");
+        String topology = TOPOLOGY + """
+        network "back" {}
+        secret "key" { value = var.password }
+        service "db" {
+          image       = "db:1"
+          args        = ["--pin", sensitive(file("pin.txt"))]
+          user        = sensitive(file("pin.txt"))
+          env         = { MODE = "fast", PIN = sensitive(file("pin.txt")), EDITED = "before" }
+          constraints = ["node.role==worker"]
+          spread      = ["node.labels.zone"]
+          networks    = [network.back]
+          secret { source = secret.key }
+          update { delay = "10s" }
+          resources {
+            reservations { memory = "64M" }
+          }
+        }
+        """;
+        try (ServedFleet ui = new ServedFleet(directory, topology, Fate.KIND, "-interval=100ms")) {
+            ObjectNode db = ui.swarm().objects("services").stream()
+                    .filter(service -> service.at("/Spec/Name").asString().equals("db"))
+                    .findFirst()
+                    .orElseThrow();
+            ui.swarm()
+                    .byHand(
+                            "services",
+                            id(db),
+                            service -> service.withObject("/Spec/TaskTemplate/ContainerSpec")
+                                    .putArray("Env")
+                                    .add("MODE=fast")
+                                    .add("PIN=q7z")
+                                    .add("EDITED=canary-1")
+                                    .add("ADDED=canary-2"));
+            ObjectNode foreign = EngineJson.object().put("Name", "foreign");
+            ObjectNode container =
+                    foreign.withObject("/TaskTemplate/ContainerSpec").put("Image", "other:1");
+            container.putArray("Env").add("TOKEN=canary-3");
+            container.putArray("Args").add("--token=canary-4");
+            container
+                    .putArray("Mounts")
+                    .addObject()
+                    .put("Type", "volume")
+                    .put("Source", "share")
+                    .put("Target", "/share")
+                    .withObject("/VolumeOptions/DriverConfig/Options")
+                    .put("o", "password=canary-5");
+            ui.swarm().makeByHand("services", foreign);
+
+            JsonNode services =
+                    ui.awaitFleet(fleet -> fleet.path("services").size() == 3).path("services");
+
+            assertThat(definition(services.path(0)))
+                    .contains(
+                            "args: --pin",
+                            "args: (sensitive value)",
+                            "user: (sensitive value)",
+                            "env: MODE = fast",
+                            "env: PIN = (sensitive value)",
+                            "env: EDITED = (hidden)",
+                            "env: ADDED = (hidden)",
+                            "constraints: node.role==worker",
+                            "spread: node.labels.zone",
+                            "networks: back",
+                            "update: delay = 10s",
+                            "resources: reservations.memory = 64 MiB")
+                    .anyMatch(line -> line.matches("secret: .*source = key.*"));
+            assertThat(definition(services.path(1))).contains("env: TOKEN = (hidden)", "args: (hidden)");
+            assertThat(ui.transcript.toString()).doesNotContain("canary", "q7z");
+        }
+    }
+
+    private static List<String> definition(JsonNode service) {
+        return service.path("definition")
+                .valueStream()
+                .flatMap(setting -> setting.path("lines")
+                        .valueStream()
+                        .map(line -> setting.path("name").asString() + ": " + line.asString()))
+                .toList();
     }
 
     @Test

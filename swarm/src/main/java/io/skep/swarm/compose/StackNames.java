@@ -19,7 +19,7 @@ import java.util.TreeMap;
 public record StackNames(Address stack) {
 
     /** The label by which {@code docker stack} identifies the objects of a stack. */
-    static final String NAMESPACE_LABEL = "com.docker.stack.namespace";
+    public static final String NAMESPACE_LABEL = "com.docker.stack.namespace";
 
     /** Returns the name of the stack in the swarm. */
     String namespace() {

@@ -198,6 +198,10 @@ final class FakeRoutes {
             return FakeResponse.notFound("network");
         }
         if (currentSwarm == null || !currentSwarm.isManager(member.nodeId()) || !member.knowsNodeId()) {
+            if (method.equals("GET") && path.equals("/volumes")) {
+                // Any engine lists its local volumes. A simulated one runs no containers, so it has none.
+                return FakeResponse.ok(EngineJson.object());
+            }
             return FakeResponse.error(503, member.error().isEmpty() ? NOT_A_MANAGER_MESSAGE : member.error());
         }
         return currentSwarm.handle(method, path, query, body);

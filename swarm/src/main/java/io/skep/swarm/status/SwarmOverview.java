@@ -27,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param nodes the details of each node, by node ID
  * @param rollouts the updates and rollbacks that have not completed, by service name
  * @param ports the published ports, such as {@code 8080->80/tcp}, by service name
+ * @param details the definitions of the services, by name
  */
 public record SwarmOverview(
         Address manager,
@@ -34,7 +35,8 @@ public record SwarmOverview(
         List<TaskInfo> tasks,
         Map<String, NodeDetails> nodes,
         Map<String, Rollout> rollouts,
-        Map<String, List<String>> ports) {
+        Map<String, List<String>> ports,
+        Map<String, ServiceDetails> details) {
 
     private static final Set<String> UNFINISHED = Set.of("updating", "paused", "rollback_started", "rollback_paused");
 
@@ -86,7 +88,8 @@ public record SwarmOverview(
                 TaskListing.read(context, manager).tasks(),
                 readNodes(manager),
                 readRollouts(manager),
-                readPorts(manager));
+                readPorts(manager),
+                ServiceDetails.readAll(manager));
     }
 
     private static Map<String, List<String>> readPorts(EngineReader manager)

@@ -8,15 +8,21 @@ import io.skep.cli.health.RunningOperation;
 import io.skep.cli.ui.watch.FleetReadings;
 import io.skep.cli.ui.watch.Reading;
 import io.skep.cli.ui.watch.StateReading;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.store.LockHolder;
+import io.skep.plans.resource.Address;
 import io.skep.swarm.status.SubnetUsage;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.status.VolumeListing;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The document that the page renders. {@code assets/types.js} describes it for the browser. It is private to the two, and
@@ -39,7 +45,9 @@ public record FleetPage(
         List<ServiceRow> services,
         List<NetworkRow> networks,
         List<CertificateRow> certificates,
-        List<DriftRow> drift) {
+        List<DriftRow> drift,
+        List<VolumeRow> volumes,
+        List<String> hostsWithUnknownVolumes) {
 
     /** When a source was last read, and whether it is currently read at all. */
     record Freshness(Optional<Instant> at, Optional<String> error, boolean stale, Polling polling) {
@@ -99,6 +107,12 @@ public record FleetPage(
         ClusterHealth health = readings.judge(now);
         Optional<SwarmOverview> overview = readings.overview();
         Optional<SwarmStatus> swarm = overview.map(SwarmOverview::status);
+        SortedMap<Address, Resource> topology = readings.state()
+                .value()
+                .flatMap(stored -> stored.loaded().topology())
+                .map(Topology::resources)
+                .orElseGet(TreeMap::new);
+        VolumeListing volumes = readings.volumes().value().orElse(new VolumeListing(List.of(), List.of()));
         Polling slow = readings.isChanging() ? Polling.PAUSED : Polling.ON;
         return new FleetPage(
                 health.inputs().state().topology(),
@@ -108,10 +122,16 @@ public record FleetPage(
                         || !readings.hosts().isKnown()
                         || (readings.doctorEnabled() && !readings.doctor().isKnown()),
                 Map.of(
-                        "state", Freshness.of(readings.state(), Polling.ON),
-                        "swarm", Freshness.of(readings.swarm(), Polling.ON),
-                        "hosts", Freshness.of(readings.hosts(), slow),
-                        "doctor", Freshness.of(readings.doctor(), readings.doctorEnabled() ? slow : Polling.OFF)),
+                        "state",
+                        Freshness.of(readings.state(), Polling.ON),
+                        "swarm",
+                        Freshness.of(readings.swarm(), Polling.ON),
+                        "hosts",
+                        Freshness.of(readings.hosts(), slow),
+                        "volumes",
+                        Freshness.of(readings.volumes(), slow),
+                        "doctor",
+                        Freshness.of(readings.doctor(), readings.doctorEnabled() ? slow : Polling.OFF)),
                 ProblemRow.list(readings, health.problems(), invocation),
                 readings.state()
                         .value()
@@ -120,12 +140,14 @@ public record FleetPage(
                 swarm.map(status ->
                         new QuorumRow(status.managerCount(), status.reachableManagerCount(), status.quorumMargin())),
                 HostRow.list(health, overview.map(SwarmOverview::nodes).orElse(Map.of())),
-                overview.map(found -> ServiceRow.list(found, health)).orElse(List.of()),
+                overview.map(found -> ServiceRow.list(found, health, topology)).orElse(List.of()),
                 swarm.stream()
                         .flatMap(status -> status.subnets().stream())
                         .map(usage -> NetworkRow.of(usage, health))
                         .toList(),
                 CertificateRow.list(health),
-                health.drift().stream().map(DriftRow::of).toList());
+                health.drift().stream().map(DriftRow::of).toList(),
+                VolumeRow.list(volumes.volumes(), overview),
+                volumes.unread().stream().map(Address::label).toList());
     }
 }

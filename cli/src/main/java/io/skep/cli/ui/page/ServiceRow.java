@@ -3,15 +3,23 @@ package io.skep.cli.ui.page;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.Problem;
 import io.skep.cli.health.ServiceCondition;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.status.NodeStatus;
+import io.skep.swarm.status.ServiceDetails;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.TaskFailures;
 import io.skep.swarm.task.TaskInfo;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +41,13 @@ record ServiceRow(
         String update,
         Optional<SwarmOverview.Rollout> rollout,
         TaskFailures failures,
-        List<TaskRow> tasks) {
+        List<TaskRow> tasks,
+        String stack,
+        List<SettingRow> definition,
+        List<ObstacleRow> obstacles) {
+
+    /** Why a node cannot take a waiting task. {@code hostId} is that of its {@link HostRow}. */
+    record ObstacleRow(String hostId, String reason) {}
 
     /** A task. {@code hostId} is empty if its node is not in the state. */
     record TaskRow(
@@ -66,7 +80,11 @@ record ServiceRow(
         }
     }
 
-    static List<ServiceRow> list(SwarmOverview swarm, ClusterHealth health) {
+    static List<ServiceRow> list(SwarmOverview swarm, ClusterHealth health, SortedMap<Address, Resource> topology) {
+        Map<String, Entries> declared = new HashMap<>();
+        topology.values().stream()
+                .filter(resource -> resource.address().kind().equals("service"))
+                .forEach(resource -> declared.put(ObjectNames.dockerName(resource.address()), resource.spec()));
         Map<String, List<TaskRow>> tasks = swarm.tasks().stream()
                 .filter(task -> !task.isFinished() || task.hasFailed())
                 .collect(
@@ -74,6 +92,8 @@ record ServiceRow(
         return swarm.status().services().stream()
                 .map(service -> {
                     ServiceCondition condition = ServiceCondition.of(service);
+                    ServiceDetails details =
+                            Objects.requireNonNull(swarm.details().get(service.name()));
                     return new ServiceRow(
                             service.name(),
                             service.managed(),
@@ -88,8 +108,20 @@ record ServiceRow(
                             service.updateState(),
                             Optional.ofNullable(swarm.rollouts().get(service.name())),
                             service.failures(),
-                            tasks.getOrDefault(service.name(), List.of()));
+                            tasks.getOrDefault(service.name(), List.of()),
+                            details.stack(),
+                            SettingRow.list(details.attributes(), declared.getOrDefault(service.name(), Entries.NONE)),
+                            obstacles(details, swarm.status().nodes()));
                 })
+                .toList();
+    }
+
+    private static List<ObstacleRow> obstacles(ServiceDetails details, List<NodeStatus> nodes) {
+        return nodes.stream()
+                .filter(_ -> !details.obstacles().isEmpty())
+                .map(node -> new ObstacleRow(
+                        node.host().map(Address::toString).orElse(node.id()),
+                        details.obstacles().getOrDefault(node.id(), "")))
                 .toList();
     }
 

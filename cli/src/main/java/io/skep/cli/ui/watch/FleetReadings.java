@@ -6,6 +6,7 @@ import io.skep.cli.health.HealthInputs;
 import io.skep.plans.core.state.State;
 import io.skep.provision.doctor.Finding;
 import io.skep.swarm.status.SwarmOverview;
+import io.skep.swarm.status.VolumeListing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public record FleetReadings(
         Reading<StateReading> state,
         Reading<Optional<SwarmOverview>> swarm,
         Reading<ClusterReading> hosts,
+        Reading<VolumeListing> volumes,
         Reading<List<Finding>> doctor,
         boolean doctorEnabled) {
 

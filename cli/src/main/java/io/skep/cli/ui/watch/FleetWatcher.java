@@ -14,6 +14,7 @@ import io.skep.plans.resource.Address;
 import io.skep.provision.doctor.Finding;
 import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SwarmOverview;
+import io.skep.swarm.status.VolumeListing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public final class FleetWatcher implements AutoCloseable {
     private final Poller<StateReading> state;
     private final Poller<Optional<SwarmOverview>> swarm;
     private final Poller<ClusterReading> hosts;
+    private final Poller<VolumeListing> volumes;
     private final Poller<List<Finding>> doctor;
 
     /** Creates a watcher for a topology that was read without errors. Fails if the backend cannot be read. */
@@ -68,6 +70,7 @@ public final class FleetWatcher implements AutoCloseable {
         this.state = new Poller<>(intervals.live(), clock, executor);
         this.swarm = new Poller<>(intervals.live(), clock, executor);
         this.hosts = new Poller<>(intervals.drift(), clock, executor);
+        this.volumes = new Poller<>(intervals.drift(), clock, executor);
         this.doctor = new Poller<>(intervals.doctor(), clock, executor);
     }
 
@@ -78,6 +81,7 @@ public final class FleetWatcher implements AutoCloseable {
                 state.latest(),
                 swarm.latest(),
                 hosts.latest(),
+                volumes.latest(),
                 doctor.latest(),
                 intervals.doctor().isPositive());
         readings.state().value().ifPresent(stored -> pollCluster(stored, readings));
@@ -102,6 +106,12 @@ public final class FleetWatcher implements AutoCloseable {
                         stored.state(), new RefreshOperation(operationContext(stored)).run(stored.state())),
                 trigger,
                 intervals.live());
+        readings.hosts()
+                .value()
+                .ifPresent(cluster -> volumes.poll(
+                        () -> VolumeListing.read(readContext(stored), cluster::isEngineUp),
+                        readings.hosts().at(),
+                        intervals.live()));
         if (readings.doctorEnabled() && readings.hosts().isKnown()) {
             doctor.poll(() -> diagnose(stored), trigger, intervals.live().multipliedBy(DOCTOR_PAUSE_INTERVALS));
         }

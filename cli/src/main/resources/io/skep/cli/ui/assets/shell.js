@@ -6,6 +6,8 @@ import { certificatesView, doctorView, driftView, networksView } from "./views/c
 import { hostView, hostsView } from "./views/hosts.js";
 import { overview, verdict } from "./views/overview.js";
 import { serviceView, servicesView } from "./views/services.js";
+import { stackView, stacks, stacksView } from "./views/stacks.js";
+import { volumesView } from "./views/volumes.js";
 import { badge, isStale, route } from "./widgets.js";
 
 /** @import {Content} from "./dom.js" */
@@ -26,6 +28,8 @@ export const VIEWS = [
   { name: "", title: "Overview", path: "M4 4h7v7H4zM14 4h6v4h-6zM14 11h6v9h-6zM4 14h7v6H4z", items: (fleet) => fleet.problems, render: overview },
   { name: "hosts", title: "Hosts", path: "M4 4h16v7H4zM4 14h16v6H4zM8 7.5h.01M8 17h.01", items: (fleet) => fleet.hosts, render: hostsView, renderSubject: hostView },
   { name: "services", title: "Services", path: "M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9", items: (fleet) => fleet.services, render: servicesView, renderSubject: serviceView },
+  { name: "stacks", title: "Stacks", path: "M12 4l9 4-9 4-9-4zM3 12l9 4 9-4M3 16l9 4 9-4", items: stacks, render: stacksView, renderSubject: stackView },
+  { name: "volumes", title: "Volumes", path: "M5 6a7 3 0 1 0 14 0a7 3 0 1 0-14 0v12a7 3 0 0 0 14 0V6M5 12a7 3 0 0 0 14 0", items: (fleet) => fleet.volumes, render: volumesView },
   { name: "networks", title: "Networks", path: "M9 3h6v5H9zM3 16h6v5H3zM15 16h6v5h-6zM12 8v4M6 16v-4h12v4", items: (fleet) => fleet.networks, render: networksView },
   { name: "certificates", title: "Certificates", path: "M12 3l7 3v6c0 4-3 7.5-7 9-4-1.5-7-5-7-9V6z", items: (fleet) => fleet.certificates, render: certificatesView },
   { name: "drift", title: "Drift", path: "M3 12h6l6-6h6M9 12l6 6h6", items: (fleet) => fleet.drift.map(() => ({ tone: "warning" })), render: driftView },

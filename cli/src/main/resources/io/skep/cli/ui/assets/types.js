@@ -1,7 +1,7 @@
 // The documents that the server sends: the records of the Java package io.skep.cli.ui.page. Times are ISO 8601 strings.
 
 /** @typedef {"error" | "warning" | "busy" | "idle" | "ok"} Tone */
-/** @typedef {"state" | "swarm" | "hosts" | "doctor"} SourceName */
+/** @typedef {"state" | "swarm" | "hosts" | "volumes" | "doctor"} SourceName */
 /** @typedef {{at: ?string, error: ?string, stale: boolean, polling: "on" | "paused" | "off"}} Freshness */
 /** @typedef {{text: string, command: string}} Step */
 /** @typedef {{tone: Tone, check: string, title: string, detail: string, steps: Step[], view: string, subjects: string[]}} Problem */
@@ -9,6 +9,7 @@
 /** @typedef {{name: string, subnet: string, used: number, capacity: number, tone: Tone}} Network */
 /** @typedef {{kind: "swarm_ca" | "node" | "tls_ca" | "engine" | "client", name: string, expires: string, tone: Tone}} Certificate */
 /** @typedef {{address: string, gone: boolean, attributes: string[]}} Drift */
+/** @typedef {{name: string, kind: string, driver: string, hostIds: string[], services: string[], status: string, tone: Tone}} Volume */
 
 /**
  * @typedef {object} Operation
@@ -66,6 +67,9 @@
  * @property {?{updated: number, message: string}} rollout
  * @property {{count: number, lastError: string}} failures
  * @property {Task[]} tasks
+ * @property {string} stack
+ * @property {{name: string, lines: string[]}[]} definition
+ * @property {{hostId: string, reason: string}[]} obstacles
  */
 
 /**
@@ -83,6 +87,8 @@
  * @property {Network[]} networks
  * @property {Certificate[]} certificates
  * @property {Drift[]} drift
+ * @property {Volume[]} volumes
+ * @property {string[]} hostsWithUnknownVolumes
  */
 
 /** @typedef {{task: string, at: string, stderr: boolean, text: string}} LogLine */

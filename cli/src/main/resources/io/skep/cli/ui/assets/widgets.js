@@ -49,6 +49,14 @@ export function itemLink(href, text) {
 }
 
 /**
+ * @param {Page} page
+ * @param {string} id
+ */
+export function hostLink(page, id) {
+  return element("a", { href: route("hosts", id) }, page.fleet.hosts.find((host) => host.id === id)?.name ?? id);
+}
+
+/**
  * @param {number} value
  * @param {number} max
  * @param {Tone} tone

@@ -6,6 +6,7 @@ import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, command, empty, facts, heading, itemLink, meter, route, time } from "../widgets.js";
 import { problemCard, problemsOf } from "./problems.js";
 import { taskCard, tasksByHost } from "./tasks.js";
+import { volumeCard } from "./volumes.js";
 
 /** @import {Host, Page} from "../types.js" */
 /** @import {ServiceTask} from "./tasks.js" */
@@ -32,7 +33,7 @@ export function findHosts(page) {
  * @param {Host} host
  * @param {"nanoCpus" | "memoryBytes"} resource
  */
-function reservation({ node }, resource) {
+export function reservation({ node }, resource) {
   if (!node?.capacity[resource]) return "";
   const [reserved, capacity] = [node.reserved[resource], node.capacity[resource]];
   const text = resource === "nanoCpus" ? `${cpus(reserved)} / ${cpus(capacity)}` : `${gibibytes(reserved)} / ${gibibytes(capacity)} GiB`;
@@ -40,7 +41,7 @@ function reservation({ node }, resource) {
 }
 
 /** @param {Host} host */
-function labels(host) {
+export function hostLabels(host) {
   return !!host.node?.labels.length && element("span.chips", {}, host.node.labels.map((label) => element("span.chip", { title: label }, label)));
 }
 
@@ -56,7 +57,7 @@ export function hostTable(page) {
     { title: "Tasks", value: (host) => tasks.get(host.id)?.filter((task) => task.status === "running").length ?? 0 },
     { title: "CPUs reserved", wide: true, value: (host) => host.node?.reserved.nanoCpus ?? 0, cell: (host) => reservation(host, "nanoCpus") },
     { title: "Memory reserved", wide: true, value: (host) => host.node?.reserved.memoryBytes ?? 0, cell: (host) => reservation(host, "memoryBytes") },
-    { title: "Labels", wide: true, value: (host) => host.node?.labels.join() ?? "", cell: labels },
+    { title: "Labels", wide: true, value: (host) => host.node?.labels.join() ?? "", cell: hostLabels },
   ]);
   return card(page, { title: page.query ? "Matching hosts" : "All hosts", source: hostSource(page), note: tally(findHosts(page)) }, list || empty(page, "state", "No hosts."));
 }
@@ -144,9 +145,10 @@ export function hostView(page, id) {
         ["Memory reserved", reservation(host, "memoryBytes")],
         ["Node certificate expires", expiry("node")],
         ["Engine certificate expires", expiry("engine")],
-        ["Labels", labels(host)],
+        ["Labels", hostLabels(host)],
       ]),
     ),
     host.node && taskCard(page, tasksByHost(fleet).get(id) ?? []),
+    volumeCard(page, (volume) => volume.hostIds.includes(id)),
   ];
 }

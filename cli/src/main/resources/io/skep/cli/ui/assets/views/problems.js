@@ -75,9 +75,9 @@ export function operationCard(page, { name, who, since, changing, done, running,
       ? element(
           ".operation",
           {},
-          steps("busy", `${count(running.length, "step")} running`, running, running.length),
-          steps("ok", `${count(done, "step")} done`, recent, done),
-          failed.length > 0 && steps("error", `${count(failed.length, "step")} failed`, failed, failed.length),
+          stepList("busy", `${count(running.length, "step")} running`, running, running.length),
+          stepList("ok", `${count(done, "step")} done`, recent, done),
+          failed.length > 0 && stepList("error", `${count(failed.length, "step")} failed`, failed, failed.length),
         )
       : element("p.empty", {}, "It holds the state lock and has not changed anything."),
   );
@@ -89,7 +89,7 @@ export function operationCard(page, { name, who, since, changing, done, running,
  * @param {string[]} titles
  * @param {number} total
  */
-function steps(tone, title, titles, total) {
+function stepList(tone, title, titles, total) {
   const shown = titles.slice(0, MAX_STEPS);
   return element(
     "",

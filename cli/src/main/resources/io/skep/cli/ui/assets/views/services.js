@@ -4,8 +4,10 @@ import { element } from "../dom.js";
 import { count, matches, relative, shellQuote, sum } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, command, empty, facts, heading, itemLink, meter, prose, route } from "../widgets.js";
+import { definitionCard, obstacleCard } from "./definition.js";
 import { problemCard, problemsOf } from "./problems.js";
 import { image, taskCard } from "./tasks.js";
+import { volumeCard } from "./volumes.js";
 
 /** @import {LogLine, Page, Service} from "../types.js" */
 
@@ -13,7 +15,7 @@ const CLOCK = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
 
 /** @param {Page} page */
 export function findServices(page) {
-  return page.fleet.services.filter((service) => matches(page.query, [service.name, service.status, service.image, service.mode, ...service.ports]));
+  return page.fleet.services.filter((service) => matches(page.query, [service.name, service.status, service.image, service.mode, service.stack, ...service.ports]));
 }
 
 /** @param {Service} service */
@@ -31,9 +33,10 @@ function rollout({ rollout: progress, desired, update, tone }) {
 /**
  * @param {Page} page
  * @param {string} title
+ * @param {(service: Service) => boolean} [test]
  */
-export function serviceTable(page, title) {
-  const list = table(page, "services", worstFirst(findServices(page)), [
+export function serviceTable(page, title, test = () => true) {
+  const list = table(page, "services", worstFirst(findServices(page).filter(test)), [
     {
       title: "Service",
       value: (service) => service.name,
@@ -67,12 +70,14 @@ export function serviceView(page, name) {
   return [
     heading(name, service.image, badge(service.tone, service.status)),
     problemCard(page, problemsOf(page, "services", name)),
+    obstacleCard(page, service),
     card(
       page,
       { title: "Details", source: "swarm" },
       facts([
         ["Tasks", replicas(service)],
         ["Mode", service.mode],
+        ["Stack", service.stack && element("a", { href: route("stacks", service.stack) }, service.stack)],
         ["Published ports", service.ports.join(", ")],
         ["Managed by skep", service.managed ? "yes" : "no"],
         ["Recently failed tasks", service.failures.count],
@@ -80,8 +85,10 @@ export function serviceView(page, name) {
         ["Rollout message", service.rollout?.message],
       ]),
     ),
+    definitionCard(page, service),
     logCard(page, name),
     taskCard(page, service.tasks.map((task) => ({ ...task, service: name }))),
+    volumeCard(page, (volume) => volume.services.includes(name)),
   ];
 }
 

@@ -1,0 +1,62 @@
+package io.skep.cli.ui.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.status.ServiceDetails;
+import io.skep.swarm.status.SwarmOverview;
+import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.status.VolumeListing.ListedVolume;
+import io.skep.swarm.task.TaskInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class VolumeRowTest {
+
+    private static final Optional<Address> A = Optional.of(Address.parse("host.a"));
+    private static final Optional<Address> B = Optional.of(Address.parse("host.b"));
+
+    @Test
+    void each_volume_has_its_host_and_the_services_that_mount_it() {
+        Entries attributes = Entries.NONE.with(
+                "mount",
+                new Value.Items(List.of(
+                        mount("volume", "data"),
+                        mount("volume", "slot-{{.Task.Slot}}"),
+                        mount("cluster", "group:fast"),
+                        mount("bind", "spare"))));
+        TaskInfo task = new TaskInfo("t", "db", 1, "b", B, "running", "running", Optional.empty(), "", "db:1", "");
+        SwarmOverview swarm = new SwarmOverview(
+                Address.parse("host.a"),
+                new SwarmStatus("s", "a", List.of(), List.of(), List.of(), Optional.empty()),
+                List.of(task),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of("db", new ServiceDetails(attributes, "", Map.of())));
+        List<ListedVolume> listed = List.of(
+                new ListedVolume("data", "local", A, "", false),
+                new ListedVolume("slot-1", "local", B, "", false),
+                new ListedVolume("spare", "local", B, "", true),
+                new ListedVolume("disk", "csi", Optional.empty(), "fast", true));
+
+        assertThat(VolumeRow.list(listed, Optional.of(swarm)))
+                .map(row ->
+                        row.name() + " " + row.kind() + " " + row.hostIds() + " " + row.services() + " " + row.status())
+                .containsExactly(
+                        "data local [host.a] [db] tasks run elsewhere",
+                        "data local [host.b] [db] in use",
+                        "disk cluster [host.b] [db] in use",
+                        "slot-1 local [host.b] [db] in use",
+                        "spare external [host.b] [] no service");
+    }
+
+    private static Value mount(String type, String source) {
+        return Values.textEntries(Map.of("type", type, "source", source));
+    }
+}

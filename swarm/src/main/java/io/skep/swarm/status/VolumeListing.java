@@ -1,0 +1,74 @@
+package io.skep.swarm.status;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.HostEngines;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The volumes that the hosts' engines list. Their options are left out, because they may hold credentials.
+ *
+ * @param unread the hosts whose volumes are unknown
+ */
+public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
+
+    /**
+     * A named volume.
+     *
+     * @param host the host that has it; empty for a cluster volume
+     * @param group the group of a cluster volume, or an empty string
+     * @param external whether its data is elsewhere than on the host, such as on an NFS server
+     */
+    public record ListedVolume(String name, String driver, Optional<Address> host, String group, boolean external) {}
+
+    /** Lists the volumes of the hosts. A host whose engine is not up is not queried, because that would start it. */
+    public static VolumeListing read(ReadContext context, Predicate<Address> isEngineUp) throws InterruptedException {
+        List<Address> hosts = context.outputs("engine").keySet().stream()
+                .map(engine -> engine.as("host"))
+                .toList();
+        List<VolumeListing> listings =
+                FanOut.map(hosts, host -> isEngineUp.test(host) ? read(context, host) : unread(host));
+        return new VolumeListing(
+                listings.stream()
+                        .flatMap(listing -> listing.volumes.stream())
+                        .distinct()
+                        .toList(),
+                listings.stream().flatMap(listing -> listing.unread.stream()).toList());
+    }
+
+    private static VolumeListing read(ReadContext context, Address host) throws InterruptedException {
+        try {
+            return new VolumeListing(
+                    HostEngines.reader(context, host)
+                            .getObject(ApiPath.to("/volumes"))
+                            .path("Volumes")
+                            .valueStream()
+                            .filter(volume -> !volume.path("Name").asString("").matches("[0-9a-f]{64}"))
+                            .map(volume -> of(volume, host))
+                            .toList(),
+                    List.of());
+        } catch (RemoteException _) {
+            return unread(host);
+        }
+    }
+
+    private static VolumeListing unread(Address host) {
+        return new VolumeListing(List.of(), List.of(host));
+    }
+
+    private static ListedVolume of(JsonNode volume, Address host) {
+        String driver = volume.path("Driver").asString("");
+        return new ListedVolume(
+                volume.path("Name").asString(""),
+                driver,
+                Optional.of(host).filter(_ -> !volume.has("ClusterVolume")),
+                volume.at("/ClusterVolume/Spec/Group").asString(""),
+                !driver.equals("local") || !volume.path("Options").isEmpty());
+    }
+}
