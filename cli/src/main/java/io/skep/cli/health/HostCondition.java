@@ -15,6 +15,12 @@ public enum HostCondition {
     LOCKED("locked", Severity.ERROR, "swarm", "the manager is locked"),
     /** Its engine cannot run the node, and there is no working swarm to rejoin. */
     FAILED("swarm error", Severity.ERROR, "swarm", "its engine cannot run the swarm"),
+    /** It returned after a recovery or a restore, and has a leader of its own. */
+    SECOND_SWARM(
+            "second swarm",
+            Severity.ERROR,
+            "swarm",
+            "the host manages a second swarm with this swarm's ID, which runs the same services"),
     LEFT("not in swarm", Severity.ERROR, "swarm", "the host is no longer a working node of the swarm"),
     DOWN("down", Severity.ERROR, "node", "its node is down"),
     DRAINED_MANUALLY("drained", Severity.WARNING, "node", "its node was drained by `skep drain`"),

@@ -2,9 +2,11 @@ package io.skep.cli.health;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.ManualDrain;
+import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.status.NodeStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +84,12 @@ public record HostHealth(
         Optional<Membership> own = observed.flatMap(_ -> inputs.probe(host)).flatMap(HostProbe::membership);
         String error = own.map(membership -> membership.error().strip()).orElse("");
         String detail = error.isEmpty() ? "" : "its engine reports: " + error;
-        if (observed.filter(entry -> isNot(entry, "joined")).isPresent()
+        if (observed.filter(entry -> entry instanceof Observed.Present(Entries values, Entries _)
+                        && Values.boolOf(values, NodeDocument.SECOND_SWARM).orElse(false))
+                .isPresent()) {
+            return Optional.of(
+                    new Verdict(HostCondition.SECOND_SWARM, "it is left over from before a recovery or a restore"));
+        } else if (observed.filter(entry -> isNot(entry, "joined")).isPresent()
                 || own.filter(Membership::isInactive).isPresent()) {
             return Optional.of(new Verdict(HostCondition.LEFT, detail));
         } else if (own.filter(Membership::isLocked).isPresent()) {

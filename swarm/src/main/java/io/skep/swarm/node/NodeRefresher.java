@@ -17,6 +17,7 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.MovedAddress;
+import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import io.skep.swarm.node.membership.StaleAddress;
@@ -186,17 +187,16 @@ final class NodeRefresher {
             }
             case LocalView.Unreachable(String reason) -> new Observed.Unreachable(reason);
             case LocalView.Reported(Membership membership) -> {
-                if (membership.isInactive() || membership.isJoinIncomplete()) {
-                    yield new Observed.Absent();
+                Optional<NodeIdentity> former = FormerMember.detect(context, target.address(), membership, reached);
+                if (former.filter(NodeIdentity::isManager).isPresent()
+                        && target.stored().isPresent()) {
+                    yield observeFormerMember(target, membership);
                 }
-                if (FormerMember.detect(context, target.address(), membership, reached)
-                        .isPresent()) {
-                    yield membership.isManager() && target.stored().isPresent()
-                            ? observeFormerMember(target, membership)
-                            : new Observed.Absent();
-                }
-                if (Values.textOf(target.outputs(), FormerMember.FORMER_ID).equals(Optional.of(membership.nodeId()))) {
-                    // This is the restored machine, which the state also has under its new name.
+                // A host that has its former ID but is no former member is the restored machine under its previous
+                // name.
+                boolean hasFormerId = Values.textOf(target.outputs(), FormerMember.FORMER_ID)
+                        .equals(Optional.of(membership.nodeId()));
+                if (former.isPresent() || hasFormerId || membership.isInactive() || membership.isJoinIncomplete()) {
                     yield new Observed.Absent();
                 }
                 Optional<ObjectNode> entry = membership.nodeId().isEmpty()

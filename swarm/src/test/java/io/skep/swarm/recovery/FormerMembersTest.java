@@ -7,6 +7,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.state.State;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -18,6 +19,7 @@ import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.node.membership.IdentifyNode;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,27 @@ class FormerMembersTest {
         // An earlier release left the ID in the state for both nodes.
         fleet.context.addOutputs(Fleet.node("b"), Entries.NONE.with("node_id", Values.text(backedUp)));
         assertThat(fleet.readNode(Fleet.node("b"), "manager")).isEqualTo(new Observed.Absent());
+    }
+
+    @Test
+    void a_damaged_manager_keeps_its_log_when_its_backup_is_restored_on_another_host() throws Exception {
+        fleet.formSwarm("a=manager");
+        String id = id("a");
+        fleet.engine("a").member().setStateAndError("error", "irreparable WAL error");
+        fleet.swarmOf("a").takesPlace(fleet.engine("b"), id);
+        fleet.context.run(List.of(new ExpelManager(Fleet.node("a"), id), new IdentifyNode(Fleet.node("b"))));
+        Command copy = SwarmDirectory.copy(DATA_ROOT, "rejoin-" + id);
+        fleet.engine("a").answers(copy, SUCCESS);
+
+        assertThat(fleet.readNode(Fleet.node("a"), "manager")).isInstanceOf(Observed.Present.class);
+        fleet.context.run(fleet.removalSteps(Fleet.node("a"), "worker"));
+
+        assertThat(fleet.engine("a").commands()).contains(copy.line());
+        assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
+        assertThat(fleet.swarmOf("b").objects("nodes"))
+                .singleElement()
+                .satisfies(node ->
+                        assertThat(node.at("/Spec/Availability").asString("")).isEqualTo("active"));
     }
 
     @Test
