@@ -3,6 +3,9 @@ package io.skep.cli.health;
 import static io.skep.cli.health.Problem.manual;
 
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
@@ -34,7 +37,10 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
             case ENGINE_UNREADABLE ->
                 manual("Repair the engine or its settings on the host. `journalctl -u docker` shows its log.", apply());
             case LOCKED -> inputs.swarmError().isEmpty() && managesAutolock(host) ? APPLY : Autolock.UNLOCK_STEPS;
-            case DOWN -> manual("Check that the host can reach the managers on port 2377/tcp.");
+            case DOWN ->
+                hasStaleManagerAddress()
+                        ? apply()
+                        : manual("Check that the host can reach the managers on port 2377/tcp.");
             case DRAINED_MANUALLY -> List.of(NextStep.skep("activate", argument(host)));
             default -> apply();
         };
@@ -88,6 +94,15 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
                                         || other.address().label().equals(label)))
                 ? host.address().toString()
                 : label;
+    }
+
+    /** Returns whether nodes may be down because they look for a manager at an address that it no longer has. */
+    private boolean hasStaleManagerAddress() {
+        return hosts.stream()
+                .filter(this::isManager)
+                .flatMap(host -> inputs.observed(host.address().as("node")).stream())
+                .anyMatch(node -> node instanceof Observed.Present(Entries values, Entries _)
+                        && Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent());
     }
 
     private boolean isManager(HostHealth host) {
