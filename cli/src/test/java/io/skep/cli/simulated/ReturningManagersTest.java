@@ -39,7 +39,8 @@ class ReturningManagersTest {
             world.mend();
             lost.forEach(host -> world.engine(host).member().staleManagerRole(true));
 
-            assertThat(run(skep, 1, "status")).contains("queried through m-2", "manages a second swarm");
+            assertThat(run(skep, 0, "status")).contains("queried through m-2", "manages a second swarm");
+            assertThat(run(skep, 1, "doctor")).contains("manages a second swarm");
 
             run(skep, 0, "apply", "-auto-approve");
 

@@ -27,9 +27,6 @@ record ChangedAddress(MachineIdentity identity) {
     private static final String ADDRESS = "address";
     private static final String PATH = "settings[\"address\"]";
 
-    /** The observed value that holds the configured address, if the machine was recognized there. */
-    private static final String MOVED_TO = "moved_to";
-
     /**
      * Returns the observation with the endpoint at the configured address if the machine is there, and unchanged if the
      * address is the same or belongs to another machine. The host is unreachable if nothing answers at either address,
@@ -57,7 +54,8 @@ record ChangedAddress(MachineIdentity identity) {
         Entries outputs = HostType.outputsOf(site, stored.name(), found.get());
         try {
             return identity.matches(context, host, context.connectReadOnly(host, Entries.NONE.learned(outputs)))
-                    ? new Observed.Present(atStoredAddress.values().with(MOVED_TO, Values.text(address.get())), outputs)
+                    ? new Observed.Present(
+                            atStoredAddress.values().with(Observed.MOVED_TO, Values.text(address.get())), outputs)
                     : atStoredAddress;
         } catch (RemoteException failure) {
             return responds(context, host)
@@ -82,7 +80,7 @@ record ChangedAddress(MachineIdentity identity) {
 
     /** Returns the differences, in which the address of a recognized machine no longer forces a replacement. */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
-        boolean recognized = Values.textOf(observed, MOVED_TO).isPresent();
+        boolean recognized = Values.textOf(observed, Observed.MOVED_TO).isPresent();
         return differences.stream()
                 .map(difference -> recognized && difference.path().equals(PATH) ? difference.inPlace() : difference)
                 .toList();
@@ -91,7 +89,7 @@ record ChangedAddress(MachineIdentity identity) {
     /** Returns the warning for a recognized machine. It tells how to proceed if the rest of the plan is refused. */
     static List<Diagnostic> warnings(Address host, Observed observed) {
         return observed instanceof Observed.Present(Entries values, Entries _)
-                ? Values.textOf(values, MOVED_TO).stream()
+                ? Values.textOf(values, Observed.MOVED_TO).stream()
                         .map(address -> Diagnostic.warning(
                                         "Host has a new address",
                                         host + " is the same machine at " + address + ", so it is not replaced.")

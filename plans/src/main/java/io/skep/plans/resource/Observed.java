@@ -15,6 +15,9 @@ public sealed interface Observed {
      */
     String STOPPED = "stopped";
 
+    /** The name of an extra observed value that holds the new address of a host, until the state has it. */
+    String MOVED_TO = "moved_to";
+
     /** Returns whether this is a host that exists but is not running. Reads do not wait for such a host to respond. */
     default boolean isStopped() {
         return this instanceof Present present

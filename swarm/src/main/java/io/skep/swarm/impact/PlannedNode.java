@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.node.OnlyManagerAddress;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.service.placement.Placement;
@@ -88,6 +89,7 @@ public record PlannedNode(
                 || hostDestroyed
                 || destroys(engine)
                 || EngineOutage.isPlanned(context, address)
+                || OnlyManagerAddress.mayInterrupt(context, address)
                 || (after.filter(PlannedNode::mayBeDrained).isPresent()
                         && before.filter(PlannedNode::mayBeDrained).isEmpty());
         return new PlannedNode(address, before, after, interrupted && before.isPresent(), hostDestroyed);

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends requests to the swarm through whichever known manager responds. */
 public final class Managers {
@@ -211,20 +212,36 @@ public final class Managers {
             return new SearchResult.Unavailable(
                     leaderlessSwarm.describe(),
                     Optional.of(leaderlessSwarm),
-                    anyLocked ? Autolock.UNLOCK_STEPS : leaderlessSwarm.nextSteps());
+                    afterSavingAddresses(
+                            context, authoritative, anyLocked ? Autolock.UNLOCK_STEPS : leaderlessSwarm.nextSteps()));
         }
         if (!failures.isEmpty() && failures.size() == brokenDataRoots.size()) {
             return new SearchResult.Unavailable(
                     "no manager can start swarm mode: " + String.join("; ", failures),
                     Optional.empty(),
-                    SwarmDirectory.stepsAfterDamage(brokenDataRoots));
+                    afterSavingAddresses(context, authoritative, SwarmDirectory.stepsAfterDamage(brokenDataRoots)));
         }
         return failures.isEmpty()
                 ? new SearchResult.NoSwarm()
                 : new SearchResult.Unavailable(
                         "no swarm manager responds: " + String.join("; ", failures),
                         Optional.empty(),
-                        anyLocked ? Autolock.UNLOCK_STEPS : List.of(BRING_BACK));
+                        afterSavingAddresses(
+                                context, authoritative, anyLocked ? Autolock.UNLOCK_STEPS : List.of(BRING_BACK)));
+    }
+
+    /** Prepends the apply that saves new addresses, because the commands that repair a swarm use those in the state. */
+    private static List<NextStep> afterSavingAddresses(
+            ReadContext context, Collection<Address> hosts, List<NextStep> steps) {
+        List<String> targets = hosts.stream()
+                .filter(host -> context.observed(host) instanceof Observed.Present present
+                        && Values.textOf(present.values(), Observed.MOVED_TO).isPresent())
+                .map(host -> "-target=" + host)
+                .toList();
+        return targets.isEmpty()
+                ? steps
+                : Stream.concat(Stream.of(NextStep.skep("apply", targets)), steps.stream())
+                        .toList();
     }
 
     /**

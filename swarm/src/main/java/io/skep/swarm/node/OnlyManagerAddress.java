@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * Observes and plans around an only manager whose host has a new address. It cannot rejoin like other nodes, and needs
  * no change while it is alone. Its address is updated once workers are cut off or a node is about to join.
  */
-final class OnlyManagerAddress {
+public final class OnlyManagerAddress {
 
     /** The observed value that is true if the manager advertises an address that its host no longer has. */
     private static final String MOVED = "moved";
@@ -90,6 +90,22 @@ final class OnlyManagerAddress {
                 || (isStale(change.before()) && context.isPending(change.address()))
                 || change.differences().stream().map(Difference::path).anyMatch(ADDRESS_ATTRIBUTES::contains);
         return needed ? List.of(step(change.address(), change.address(), context)) : List.of();
+    }
+
+    /**
+     * Returns whether the plan may stop tasks on a node while it updates the manager's address. The manager's tasks restart
+     * or lose its role for a moment, and so may those of the worker that stands in for it.
+     */
+    public static boolean mayInterrupt(PlanContext context, Address node) {
+        return staleManager(context)
+                .filter(manager -> (context.change(manager) instanceof Change.Update update
+                                && !updateSteps(update, context).isEmpty())
+                        || (manager.equals(node)
+                                && context.desiredAddresses("node").stream()
+                                        .map(context::change)
+                                        .anyMatch(change ->
+                                                change instanceof Change.Create || change instanceof Change.Replace)))
+                .isPresent();
     }
 
     /** Returns the step that precedes a join, if the node would otherwise be sent to the manager's previous address. */

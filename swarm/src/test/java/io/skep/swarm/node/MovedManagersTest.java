@@ -19,8 +19,10 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.LeaderlessSwarm;
+import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.node.membership.UpdateManagerAddress;
 import java.util.List;
@@ -58,6 +60,7 @@ class MovedManagersTest {
         FakePlanContext plan = planContext();
 
         assertThat(fleet.node.reviseDifferences(List.of(), valuesOf(A))).isEmpty();
+        assertThat(OnlyManagerAddress.mayInterrupt(plan, A)).isFalse();
 
         Change.Create join = new Change.Create(B, Fleet.spec("worker"), false);
         fleet.context.run(
@@ -65,6 +68,7 @@ class MovedManagersTest {
 
         assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(fleet.engine("a").member().nodeId()).isEqualTo(id);
+        assertThat(OnlyManagerAddress.mayInterrupt(plan, A)).isTrue();
     }
 
     @Test
@@ -117,6 +121,22 @@ class MovedManagersTest {
                         Observed.Present.class,
                         node -> assertThat(Values.boolOf(node.values(), "joined"))
                                 .hasValue(false));
+    }
+
+    @Test
+    void a_new_address_is_saved_before_a_locked_only_manager_is_unlocked() throws Exception {
+        fleet.formSwarm("a=manager");
+        fleet.engine("a").member().setStateAndError("locked", "needs to be unlocked");
+        fleet.context.setObserved(
+                A.as("host"),
+                new Observed.Present(Entries.NONE.with(Observed.MOVED_TO, Values.text("10.9.0.1")), Entries.NONE));
+
+        assertThat(Managers.find(fleet.context))
+                .isInstanceOfSatisfying(
+                        Managers.SearchResult.Unavailable.class,
+                        unavailable -> assertThat(unavailable.nextSteps())
+                                .startsWith(NextStep.skep("apply", "-target=host.a"))
+                                .containsAll(Autolock.UNLOCK_STEPS));
     }
 
     @Test
