@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A mock server for the {@code http} and {@code s3} backends: objects by path, conditional writes, and a listing of one bucket. */
 final class MockBackend implements AutoCloseable {
@@ -51,6 +53,20 @@ final class MockBackend implements AutoCloseable {
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .flatMap(text -> text.contains("\"skep_format\"") ? decodeEntries(text) : Stream.of(text))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Removes the entries of a state whose names match, to leave what an earlier release stored. */
+    synchronized void removeEntries(String path, String names) {
+        objects.keySet()
+                .removeIf(key ->
+                        key.startsWith(path) && key.substring(path.length()).matches(names));
+        objects.computeIfPresent(path, (_, bytes) -> {
+            JsonNode document = JsonMapper.shared().readTree(bytes);
+            ((ObjectNode) document.path("kept"))
+                    .properties()
+                    .removeIf(entry -> entry.getKey().matches(names));
+            return JsonMapper.shared().writeValueAsBytes(document);
+        });
     }
 
     synchronized void clear() {

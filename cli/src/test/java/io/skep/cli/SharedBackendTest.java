@@ -114,8 +114,9 @@ class SharedBackendTest {
     @Tag("lab")
     @Test
     void a_workspace_of_an_earlier_release_is_found_and_registered() throws IOException {
-        // A default workspace with the key shop-staging stores what an earlier release stored for staging.
+        // The first release stored the state of staging under this key, with no owner and no history.
         runSuccessfully(checkout("old", topology("name = \"shop-staging\"", "s3")), "apply", "-auto-approve");
+        backend.removeEntries("/states/shop-staging/", "owner|run-.*");
         FakeFleetCli bob = checkout("bob", topology(NAME, "s3"));
 
         runSuccessfully(bob, "workspace", "select", "staging");

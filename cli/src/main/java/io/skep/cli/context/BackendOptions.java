@@ -1,5 +1,7 @@
 package io.skep.cli.context;
 
+import io.skep.plans.core.config.VariableInput;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -25,8 +27,12 @@ public final class BackendOptions {
 
     /** Returns the topology's backend with the currently configured keys. */
     public BackendConfig backend() {
-        SkepCommand skep = SkepCommand.of(command);
-        return BackendConfig.current(skep, variables.inputs(skep.directory()));
+        return BackendConfig.current(SkepCommand.of(command), inputs());
+    }
+
+    /** Returns the variables from the command line. */
+    public List<VariableInput> inputs() {
+        return variables.inputs(SkepCommand.of(command).directory());
     }
 
     /** Prints a line to standard output. */

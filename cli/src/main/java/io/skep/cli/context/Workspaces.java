@@ -3,6 +3,7 @@ package io.skep.cli.context;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.backends.remote.BackendType;
+import io.skep.plans.backends.remote.StateOwner;
 import io.skep.plans.backends.remote.WorkspaceRegistry;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.VariableInput;
@@ -84,8 +85,43 @@ public final class Workspaces {
         return names;
     }
 
+    public boolean isRegistered(Workspace workspace) {
+        return remote.filter(backend -> backend.registered().contains(workspace.name()))
+                .isPresent();
+    }
+
     public boolean exists(Workspace workspace) {
         return workspace.isDefault() || names().contains(workspace.name()) || hasState(workspace);
+    }
+
+    /** Returns whether another project's state is stored under a workspace's key. */
+    public boolean isForeign(Workspace workspace) {
+        return owner(workspace).flatMap(StateOwner::otherOwner).isPresent();
+    }
+
+    /** Returns the record of who owns the state under a workspace's key. A local state has none. */
+    public Optional<StateOwner> owner(Workspace workspace) {
+        return remote.map(
+                backend -> Backends.owner(backend.settings().inWorkspace(workspace.name()), backend.environment()));
+    }
+
+    /**
+     * Warns that a command moved the state of the current workspace only, if there are others.
+     *
+     * @param command the command to repeat for them, such as {@code state migrate}
+     */
+    public static void warnOfOthers(SkepCommand skep, List<VariableInput> inputs, String command) {
+        SortedSet<String> others = new TreeSet<>(ofBackendOrLocal(skep, inputs).names());
+        others.addAll(skep.workspace().names());
+        others.remove(skep.workspace().name());
+        if (!others.isEmpty()) {
+            skep.context()
+                    .err()
+                    .println("Warning: This is the state of workspace \""
+                            + skep.workspace().name() + "\" only. To move the others (" + String.join(", ", others)
+                            + "), run `" + Workspace.VARIABLE + "=NAME " + skep.invocation() + " " + command
+                            + "` for each.");
+        }
     }
 
     /** Registers a workspace in the remote backend, if there is one, so that other users can see it. */

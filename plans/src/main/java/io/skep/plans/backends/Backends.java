@@ -9,6 +9,7 @@ import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.BackendType.BackendContext;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.backends.remote.RemoteStateStore;
+import io.skep.plans.backends.remote.StateOwner;
 import io.skep.plans.backends.remote.WorkspaceRegistry;
 import io.skep.plans.backends.s3.S3BackendType;
 import io.skep.plans.core.config.StateSettings;
@@ -50,8 +51,9 @@ public final class Backends {
         if (block.isEmpty()) {
             return new LocalStateStore(dataDirectory, codec, baseContext.clock(), LocalStateStore.LEASE);
         }
+        RemoteBackendAdapter backend = createBackend(settings, baseContext);
         RemoteStateStore store = new RemoteStateStore(
-                createBackend(settings, baseContext),
+                backend.guardedBy(owner(backend, settings, baseContext)),
                 codec,
                 baseContext.clock(),
                 findType(block.get().type()).retainedGenerations(),
@@ -72,6 +74,16 @@ public final class Backends {
         return settings.backend()
                 .map(_ -> new WorkspaceRegistry(
                         createBackend(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), baseContext)));
+    }
+
+    /** Returns the record of which workspace a remote state belongs to. Needs no encryption key. */
+    public static StateOwner owner(StateSettings settings, BackendContext baseContext) {
+        return owner(createBackend(settings, baseContext), settings, baseContext);
+    }
+
+    private static StateOwner owner(Backend backend, StateSettings settings, BackendContext baseContext) {
+        return new StateOwner(
+                backend, settings, () -> workspaces(settings, baseContext).orElseThrow());
     }
 
     /** Returns whether a remote backend holds a state for these settings. Needs no encryption key. */
@@ -112,7 +124,7 @@ public final class Backends {
                 + "\" } to the topology, or run: skep state migrate");
     }
 
-    private static Backend createBackend(StateSettings settings, BackendContext baseContext) {
+    private static RemoteBackendAdapter createBackend(StateSettings settings, BackendContext baseContext) {
         StateSettings.BackendConfig block = settings.backend().orElseThrow();
         BackendType type = findType(block.type());
         validateAttributes(type, block.attributes());

@@ -16,12 +16,16 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads and decodes the files that users write: UTF-8, or UTF-16 with a byte order mark. Line endings are preserved. */
 public final class UserFiles {
 
     private static final int MAX_MEBIBYTES = 32;
-    private static final int MAX_BYTES = MAX_MEBIBYTES << 20;
+
+    /** Plans and states are larger than what users write: a plan holds the topology's sources and every resource. */
+    private static final int MAX_STORED_MEBIBYTES = 256;
 
     /** Thrown when a file contains bytes that are not valid in its encoding. */
     public static final class InvalidEncodingException extends MalformedInputException {
@@ -60,11 +64,40 @@ public final class UserFiles {
 
     /** Reads a stream to its end, and leaves it open. Fails as soon as it exceeds the size limit. */
     public static byte[] readBytes(InputStream input) throws IOException {
-        byte[] bytes = input.readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-            throw new IOException("the file is larger than the limit of " + MAX_MEBIBYTES + " MiB");
+        return readAtMost(input, MAX_MEBIBYTES);
+    }
+
+    /** Reads a saved plan or a pulled state from a file or pipe. A file over their size limit is not read at all. */
+    public static byte[] readStored(Path file) throws IOException {
+        requireAtMost(Files.size(file), MAX_STORED_MEBIBYTES);
+        try (InputStream input = Files.newInputStream(file)) {
+            return readStored(input);
         }
-        return bytes;
+    }
+
+    /** Reads a saved plan or a pulled state from a stream, and leaves it open. */
+    public static byte[] readStored(InputStream input) throws IOException {
+        return readAtMost(input, MAX_STORED_MEBIBYTES);
+    }
+
+    private static byte[] readAtMost(InputStream input, int mebibytes) throws IOException {
+        // In chunks, so that refusing an endless stream takes no more memory than the limit.
+        List<byte[]> chunks = new ArrayList<>();
+        int size = 0;
+        for (byte[] chunk = input.readNBytes(1 << 20); chunk.length > 0; chunk = input.readNBytes(1 << 20)) {
+            size += chunk.length;
+            requireAtMost(size, mebibytes);
+            chunks.add(chunk);
+        }
+        ByteBuffer all = ByteBuffer.allocate(size);
+        chunks.forEach(all::put);
+        return all.array();
+    }
+
+    private static void requireAtMost(long size, int mebibytes) throws IOException {
+        if (size > (long) mebibytes << 20) {
+            throw new IOException("the file is larger than the limit of " + mebibytes + " MiB");
+        }
     }
 
     /** Reads and decodes a text file. */

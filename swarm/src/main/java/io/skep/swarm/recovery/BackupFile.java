@@ -8,6 +8,7 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -150,9 +151,12 @@ public final class BackupFile {
     }
 
     private static List<String> readLines(Path file) {
-        try {
-            // ISO 8859-1 decodes every byte, so any file can be read and then rejected as not being a backup.
-            return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+        try (InputStream input = Files.newInputStream(file)) {
+            // ISO 8859-1 decodes every byte. Another file, which may be huge, is rejected by its start.
+            String start = new String(input.readNBytes(1 << 16), StandardCharsets.ISO_8859_1);
+            return StateEncryption.isEncrypted(start.lines().findFirst().orElse(""))
+                    ? Files.readAllLines(file, StandardCharsets.ISO_8859_1)
+                    : List.of();
         } catch (IOException e) {
             throw new UserError(file + " cannot be read: " + e.getClass().getSimpleName() + ".");
         }

@@ -2,12 +2,15 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.BackendOptions;
+import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.Backends;
+import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.NameDeclaration;
 import java.io.IOException;
@@ -45,10 +48,16 @@ public final class StateMigrateCommand implements Callable<Integer> {
         BackendStateStore source =
                 backend.withLocalBackend().allowingPlaintext().store();
         BackendStateStore destination = backend.store();
+        if (!LocalStateStore.exists(backend.skep().dataDirectory())) {
+            throw new UserError(
+                    "There is no local state to migrate to " + destination.location() + ". Nothing was changed.",
+                    NextStep.manual(
+                            "To move a state from another backend, run `skep state pull >state.json` with the old state block, and `skep state push state.json` with the new one."));
+        }
         try (StateLock _ = options.lock().acquire(source, "state migrate");
                 StateLock _ = options.lock().acquire(destination, "state migrate")) {
             State state = source.load().orElseThrow(StateUpdate::noStateError);
-            if (destination.generations().latestSerial().isPresent()) {
+            if (destination.generations().latestSerial().orElse(0L) > 0) {
                 throw new UserError("A state already exists in " + destination.location()
                         + ". Nothing was migrated. To overwrite it with"
                         + " the local state, use `skep state pull` and `skep state push`.");
@@ -60,6 +69,7 @@ public final class StateMigrateCommand implements Callable<Integer> {
                     + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
         }
         archiveLocalState(backend.skep().dataDirectory());
+        Workspaces.warnOfOthers(backend.skep(), options.inputs(), "state migrate");
         return ExitCode.SUCCESS.number();
     }
 
@@ -77,7 +87,14 @@ public final class StateMigrateCommand implements Callable<Integer> {
 
     private static void archiveLocalState(Path dataDirectory) {
         try {
-            Files.move(dataDirectory.resolve("state"), dataDirectory.resolve("state-migrated"));
+            Path archive = dataDirectory.resolve("state-migrated");
+            for (int number = 1; Files.exists(archive); number++) {
+                Path earlier = dataDirectory.resolve("state-migrated-" + number);
+                if (!Files.exists(earlier)) {
+                    Files.move(archive, earlier);
+                }
+            }
+            Files.move(dataDirectory.resolve("state"), archive);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The state was migrated, but " + dataDirectory.resolve("state")

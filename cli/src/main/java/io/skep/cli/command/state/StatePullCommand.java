@@ -1,12 +1,14 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.keys.PulledState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,6 +38,7 @@ public final class StatePullCommand implements Callable<Integer> {
                 .dataOut()
                 .print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
         skep.context().out().flush();
+        Workspaces.warnOfOthers(skep, List.of(), "state pull");
         return ExitCode.SUCCESS.number();
     }
 }

@@ -2,7 +2,9 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.Workspaces;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.keys.PulledState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
@@ -11,7 +13,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -50,8 +52,11 @@ public final class StatePushCommand implements Callable<Integer> {
         State pushed =
                 store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
         try (StateLock _ = lock.acquire(store, "state push")) {
-            if (!force) {
-                store.load().ifPresent(current -> requireSuccessor(current, pushed));
+            boolean noLocalState = store instanceof LocalStateStore && !LocalStateStore.exists(skep.dataDirectory());
+            if (!force && !noLocalState) {
+                store.load()
+                        .filter(current -> !current.isNeverApplied())
+                        .ifPresent(current -> requireSuccessor(current, pushed));
             }
             document.keys()
                     .ifPresent(exported ->
@@ -62,6 +67,7 @@ public final class StatePushCommand implements Callable<Integer> {
                     .println("Pushed the state, with " + written.resources().size() + " resources and serial "
                             + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
         }
+        Workspaces.warnOfOthers(skep, List.of(), "state push FILE");
         return ExitCode.SUCCESS.number();
     }
 
@@ -86,8 +92,8 @@ public final class StatePushCommand implements Callable<Integer> {
     private byte[] readDocument(SkepCommand skep) {
         try {
             return file.equals("-")
-                    ? skep.context().in().readAllBytes()
-                    : Files.readAllBytes(skep.directory().resolve(file));
+                    ? UserFiles.readStored(skep.context().in())
+                    : UserFiles.readStored(skep.directory().resolve(file));
         } catch (IOException e) {
             throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }

@@ -7,6 +7,7 @@ import io.skep.cli.context.VariableOptions;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.session.CommandGroup;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.backends.remote.StateOwner;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
@@ -48,6 +49,7 @@ public final class WorkspaceCommand extends CommandGroup {
             @Mixin VariableOptions variables) {
         Workspace workspace = workspaceNamed(name);
         Workspaces workspaces = workspaces(variables);
+        workspaces.owner(workspace).ifPresent(StateOwner::beforeRequest);
         if (workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `"
                     + commandLine("select " + name) + "`.");
@@ -60,9 +62,18 @@ public final class WorkspaceCommand extends CommandGroup {
     int select(
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(names = "--or-create", description = "Create the workspace if it does not exist.") boolean orCreate,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Take over the state under this workspace's key, even if it is recorded as another project's.")
+                    boolean force,
             @Mixin VariableOptions variables) {
         Workspace workspace = workspaceNamed(name);
-        Workspaces workspaces = workspace.isDefault() ? Workspaces.local(SkepCommand.of(spec)) : workspaces(variables);
+        SkepCommand skep = SkepCommand.of(spec);
+        Workspaces workspaces = force
+                ? Workspaces.of(skep, variables.inputs(skep.directory()))
+                : workspace.isDefault() ? Workspaces.local(skep) : workspaces(variables);
+        workspaces.owner(workspace).ifPresent(force ? StateOwner::takeOver : StateOwner::beforeRequest);
         if (!orCreate && !workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `"
                     + commandLine("new " + name) + "`.");
@@ -98,6 +109,11 @@ public final class WorkspaceCommand extends CommandGroup {
         if (workspace.name().equals(current().name())) {
             throw new UserError("Workspace \"" + name + "\" is the current workspace and cannot be deleted. Run `"
                     + commandLine("select default") + "` first.");
+        }
+        if (workspaces.isForeign(workspace) && workspaces.isRegistered(workspace)) {
+            workspaces.remove(workspace);
+            print("Deleted workspace \"" + name + "\". The state under its key is another project's, and was kept.");
+            return ExitCode.SUCCESS.number();
         }
         BackendStateStore store =
                 BackendConfig.forWorkspace(workspace, skep, inputs).store();

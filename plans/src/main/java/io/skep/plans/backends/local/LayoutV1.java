@@ -46,10 +46,24 @@ final class LayoutV1 {
         this.codec = codec;
     }
 
+    /** Returns whether a directory has a snapshot in format 1. */
+    static boolean exists(Path directory) {
+        return readIfExists(directory.resolve("state.json"))
+                .filter(bytes -> !Arrays.equals(bytes, UPGRADE_NOTICE))
+                .isPresent();
+    }
+
     /** Loads the state in format 1, or returns empty if none of its files exist. */
     Optional<State> load() {
         Optional<byte[]> bytes = readIfExists(snapshot);
         if (bytes.isPresent() && Arrays.equals(bytes.get(), UPGRADE_NOTICE)) {
+            if (Files.exists(directory.resolve("state-migrated"))) {
+                throw new UserError(
+                        "The state in " + directory
+                                + " was migrated to a backend, but the topology has no state block. Nothing was changed.",
+                        NextStep.manual(
+                                "Restore the state block. To store the state locally again, run `skep state pull >state.json` with the block, and `skep state push state.json` without it."));
+            }
             throw new UserError(
                     "All state files in " + directory.resolve("state") + " are missing. Nothing was changed.",
                     NextStep.manual(

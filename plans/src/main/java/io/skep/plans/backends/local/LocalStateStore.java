@@ -5,12 +5,15 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.store.ObjectName;
 import io.skep.plans.core.store.SalvageResult;
 import io.skep.plans.core.store.StateCodec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Stores a state in the {@code state} subdirectory of skep's data directory. If that is empty, it reads a state in
@@ -70,8 +73,13 @@ public final class LocalStateStore extends BackendStateStore {
         return next;
     }
 
-    /** Returns whether a workspace's directory holds a state. */
+    /** Returns whether a workspace's directory holds a state, and not just what a lock or a migration left. */
     public static boolean exists(Path dataDirectory) {
-        return Files.exists(dataDirectory.resolve("state")) || Files.exists(dataDirectory.resolve("state.json"));
+        SortedSet<String> names = Files.isDirectory(dataDirectory.resolve("state"))
+                ? new LocalBackend(dataDirectory.resolve("state")).names()
+                : new TreeSet<>();
+        return !ObjectName.SNAPSHOT.numbersIn(names).isEmpty()
+                || !ObjectName.JOURNAL.numbersIn(names).isEmpty()
+                || LayoutV1.exists(dataDirectory);
     }
 }

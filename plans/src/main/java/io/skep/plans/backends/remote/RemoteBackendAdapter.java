@@ -48,6 +48,17 @@ public final class RemoteBackendAdapter implements Backend {
     private final Pace clock;
     private final Consumer<String> progress;
 
+    private final Guard guard;
+
+    /** Is consulted before requests, and refuses them by throwing. */
+    public interface Guard {
+        /** Runs before every request. */
+        default void beforeRequest() {}
+
+        /** Runs before an entry is created, which every change to a state starts with. */
+        default void beforeCreate() {}
+    }
+
     /** Creates an adapter that does not report its waits. */
     public RemoteBackendAdapter(RemoteBackend remote, Pace clock) {
         this(remote, clock, _ -> {});
@@ -55,9 +66,19 @@ public final class RemoteBackendAdapter implements Backend {
 
     /** Creates an adapter that sends a message to {@code progress} before each wait that the server asks for. */
     public RemoteBackendAdapter(RemoteBackend remote, Pace clock, Consumer<String> progress) {
+        this(remote, clock, progress, new Guard() {});
+    }
+
+    private RemoteBackendAdapter(RemoteBackend remote, Pace clock, Consumer<String> progress, Guard guard) {
+        this.guard = guard;
         this.progress = progress;
         this.remote = remote;
         this.clock = clock;
+    }
+
+    /** Returns an adapter on the same connection whose requests pass through a guard. */
+    public Backend guardedBy(Guard newGuard) {
+        return new RemoteBackendAdapter(remote, clock, progress, newGuard);
     }
 
     @Override
@@ -224,6 +245,7 @@ public final class RemoteBackendAdapter implements Backend {
      * its content shows who created it.
      */
     private boolean createWithRetries(String name, byte[] content) {
+        guard.beforeCreate();
         boolean[] responseLost = {false};
         return withRetries(() -> {
             try {
@@ -275,6 +297,7 @@ public final class RemoteBackendAdapter implements Backend {
 
     /** Retries a request until the backend responds. Throws {@link UncheckedIOException} if the last attempt fails. */
     <T> T withRetries(Uninterruptible.IoTask<T> request) {
+        guard.beforeRequest();
         try {
             return Uninterruptible.run(() -> retry(request));
         } catch (RemoteBackend.BusyException busy) {

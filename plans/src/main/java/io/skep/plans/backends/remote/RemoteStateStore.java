@@ -61,6 +61,8 @@ public final class RemoteStateStore extends BackendStateStore {
     @Override
     public StateLock lock(String operation, Duration timeout) throws InterruptedException {
         if (!workspace.equals(StateSettings.DEFAULT_WORKSPACE)) {
+            // Fails on another project's state, which must not be registered.
+            generations().latestSerial();
             try {
                 registry.get().add(workspace);
             } catch (UserError | StateLockedException e) {

@@ -12,7 +12,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -63,7 +62,7 @@ public final class PlanFile {
     public static Plan read(Path file, ResourceTypes types, StateEncryption encryption) {
         try {
             String name = file.toString();
-            byte[] document = encryption.decrypt(DOCUMENT.contentKey(), Files.readAllBytes(file), name);
+            byte[] document = encryption.decrypt(DOCUMENT.contentKey(), UserFiles.readStored(file), name);
             return DOCUMENT.read(document, name, Plan.class, new StoredJson(new SecretDigest(""), types));
         } catch (IOException e) {
             throw new UserError("Cannot read plan file " + file + ": " + UserFiles.reason(e), e);

@@ -209,6 +209,8 @@ public class BackendStateStore implements StateStore {
 
     /** Deletes the state even if another run holds its lock. */
     public final void deleteWithoutLock() {
+        // Reads first, so that a refusal is not reported as a partial change.
+        backend.names();
         changeListener.run();
         backend.clear();
     }
