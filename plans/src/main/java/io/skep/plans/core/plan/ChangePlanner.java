@@ -19,6 +19,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -146,14 +147,44 @@ final class ChangePlanner {
             case Observed.Foreign(String reason, List<NextStep> nextSteps) -> {
                 diagnostics.put(
                         address,
-                        Diagnostic.error(
-                                        "Resource already exists",
-                                        address + " (" + resource.location()
-                                                + ") already exists and is not managed by this state: " + reason + ".")
-                                .with(nextSteps.isEmpty() ? List.of(FIX_FOREIGN) : nextSteps));
+                        formerAddressError(address, spec)
+                                .orElseGet(() -> Diagnostic.error(
+                                                "Resource already exists",
+                                                address + " (" + resource.location()
+                                                        + ") already exists and is not managed by this state: " + reason
+                                                        + ".")
+                                        .with(nextSteps.isEmpty() ? List.of(FIX_FOREIGN) : nextSteps)));
                 yield new Change.NoOp(address);
             }
         };
+    }
+
+    /** Explains an object that exists because the state has it under an address that the topology no longer declares. */
+    private Optional<Diagnostic> formerAddressError(Address address, Entries spec) {
+        return inputs.state().resources().values().stream()
+                .filter(stored -> stored.address().kind().equals(address.kind())
+                        && inputs.desired(stored.address()).isEmpty()
+                        && objectName(stored.address(), stored.spec()).equals(objectName(address, spec)))
+                .findFirst()
+                .map(stored -> {
+                    Address former = stored.address();
+                    return Diagnostic.error(
+                                    "Resource has a new address",
+                                    address + " has the same name as " + former
+                                            + ", which is in the state but no longer in the topology.")
+                            .with(List.of(NextStep.manual(inputs.types()
+                                    .of(address)
+                                    .moveRestriction(former, address, stored.spec())
+                                    .map(reason -> "It cannot be moved, because " + reason
+                                            + ". To keep it, declare it as " + former + " again. To replace it, give "
+                                            + address + " another name.")
+                                    .orElse("To keep it, add the block moved { from = " + former + "  to = " + address
+                                            + " }."))));
+                });
+    }
+
+    private static String objectName(Address address, Entries spec) {
+        return Values.textOf(spec, "name").orElseGet(address::dashedName);
     }
 
     private Change planImport(Address address, Entries spec, Resource resource) {

@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Evaluates the {@code for_each} and {@code count} meta-arguments, which determine the instances of a block and their
@@ -32,6 +33,11 @@ import java.util.TreeSet;
 final class Repetition {
 
     private static final int MAX_COUNT = 10_000;
+
+    /** The limit for all blocks and modules together, because the instances of a module and of its blocks multiply. */
+    private static final int MAX_INSTANCES = 50_000;
+
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
     private final EvaluationState evaluation;
 
@@ -64,6 +70,20 @@ final class Repetition {
      * determined.
      */
     Optional<List<Iteration>> expand(Block block, Address address, Scope scope) {
+        if (evaluation.addInstances(0) > MAX_INSTANCES) {
+            return Optional.empty();
+        }
+        return iterations(block, address, scope)
+                .flatMap(all -> evaluation.addInstances(all.size()) <= MAX_INSTANCES
+                        ? Optional.of(all)
+                        : reportError(
+                                "Too many instances",
+                                "With " + address + ", the topology has more than " + MAX_INSTANCES
+                                        + " instances of blocks and modules. Each instance of a module repeats all of its blocks. Lower count or for_each, or split the topology.",
+                                block.header()));
+    }
+
+    private Optional<List<Iteration>> iterations(Block block, Address address, Scope scope) {
         Optional<AttributeSyntax> forEach = block.body().attribute("for_each");
         Optional<AttributeSyntax> count = block.body().attribute("count");
         if (forEach.isPresent() && count.isPresent()) {
@@ -149,6 +169,16 @@ final class Repetition {
                         "Invalid for_each",
                         "\"for_each\" must be a map or a set of strings, but is " + ValuePrinter.describeType(value)
                                 + "." + hint,
+                        range);
+            }
+        }
+        for (String key : elements.keySet()) {
+            if (CONTROL_CHARACTER.matcher(key).find()) {
+                return reportError(
+                        "Invalid for_each",
+                        "The key " + ValuePrinter.quote(key)
+                                + " contains a line break or another control character. Keys are part of addresses and names."
+                                + " If it comes from a file, remove the line break with trimspace(...).",
                         range);
             }
         }

@@ -30,6 +30,8 @@ public final class EvaluationState {
     private final List<Lazy<?>> inProgress = new ArrayList<>();
     private final Deque<SortedSet<Address>> dependencyStack = new ArrayDeque<>();
 
+    private long instances;
+
     public EvaluationState(Evaluator evaluator, Diagnostics diagnostics) {
         this.evaluator = evaluator;
         this.diagnostics = diagnostics;
@@ -101,5 +103,11 @@ public final class EvaluationState {
         inProgress.removeLast();
         SortedSet<Address> dependencies = dependencyStack.pop();
         return dependencies.isEmpty() ? Collections.emptySortedSet() : dependencies;
+    }
+
+    /** Counts instances that are about to be evaluated, and returns how many the whole topology has so far. */
+    public long addInstances(long count) {
+        instances += count;
+        return instances;
     }
 }
