@@ -136,6 +136,10 @@ class AdoptTest {
         skep = new SimulatedSkep(directory, world, clock);
         writeTopology(FULL_TOPOLOGY);
         runSuccessfully("apply", "-auto-approve", "-var=password=hunter2");
+        forgetAllButTheHosts();
+    }
+
+    private void forgetAllButTheHosts() throws Exception {
         for (String address : runSuccessfully("state", "list").lines().toList()) {
             if (!address.startsWith("host.")) {
                 runSuccessfully("state", "rm", address);
@@ -165,6 +169,37 @@ class AdoptTest {
         assertThat(applyOutput).contains("0 added, 0 changed, 0 destroyed");
         assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
         assertThat(changeCount()).isEqualTo(changesBefore);
+    }
+
+    @Test
+    void a_stack_is_handed_to_its_compose_file_without_a_change() throws Exception {
+        Files.writeString(
+                directory.resolve("compose.yaml"),
+                "services:\n  db:\n    image: db:1\n    deploy:\n      update_config: { delay: 1s }\n");
+        String stack = "stack \"app\" { compose = \"compose.yaml\" }\n";
+        runSuccessfully("adopt");
+        Files.writeString(directory.resolve("stack.hcl"), stack);
+        runSuccessfully("apply", "-auto-approve");
+        Files.delete(directory.resolve("stack.hcl"));
+        Files.delete(directory.resolve("adopted.hcl"));
+        forgetAllButTheHosts();
+        // docker stack deploy sends no monitor period unless the file has one.
+        for (ObjectNode service : swarm().objects("services")) {
+            swarm().byHand(
+                            "services",
+                            service.path("ID").asString(),
+                            document -> document.findValues("UpdateConfig")
+                                    .forEach(update -> ((ObjectNode) update).remove("Monitor")));
+        }
+        runSuccessfully("adopt");
+        assertThat(runSuccessfully("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
+        Path adopted = directory.resolve("adopted.hcl");
+
+        Files.writeString(
+                adopted,
+                Files.readString(adopted).replaceAll("(?ms)^(import|\\w+ \"app_\\w+\") \\{$.*?^}$", "") + stack);
+
+        runSuccessfully("plan", "-detailed-exitcode");
     }
 
     @Test

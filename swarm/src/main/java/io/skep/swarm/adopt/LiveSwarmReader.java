@@ -132,7 +132,8 @@ public final class LiveSwarmReader {
         }
         for (ObjectNode network : NetworkImporter.list(engine)) {
             if (checkAdoptable("network", network.path("Name").asString(""), network.path("Labels"))) {
-                objects.add(NetworkImporter.toResource(network));
+                objects.add(NetworkImporter.toResource(
+                        network, membership.orElseThrow().cluster()));
             }
         }
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);

@@ -1,6 +1,7 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts the networks of a running swarm to topology resources. Does not modify the swarm. */
@@ -41,14 +44,20 @@ public final class NetworkImporter {
 
     /**
      * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
-     * is recreated.
+     * is recreated. A stack's network is the exception: its Compose file names no subnet, and could not take the
+     * network over without replacing it.
+     *
+     * @param cluster the swarm's document, which has its address pools
      */
-    public static AdoptedResource toResource(ObjectNode network) {
+    public static AdoptedResource toResource(ObjectNode network, JsonNode cluster) {
         Address address = Address.of("network", Networks.name(network));
         Entries observed = NetworkDocument.observedValues(network);
         Entries body = NON_DEFAULT_VALUES.filter(NetworkSchema.SCHEMA, observed);
         if (defaultGateway(body).equals(Values.textOf(body, "gateway"))) {
             body = body.with("gateway", Value.NOTHING);
+        }
+        if (network.path("Labels").has("com.docker.stack.namespace") && isAllocated(body, cluster)) {
+            body = body.with("subnet", Value.NOTHING);
         }
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
                 settings(network),
@@ -57,6 +66,24 @@ public final class NetworkImporter {
         Entries desired = NetworkDocument.normalize(NonDefaultValues.withDefaults(NetworkSchema.SCHEMA, body));
         unsupported.addAll(UnsupportedFields.describeDifferences(NetworkSchema.SCHEMA, desired, observed));
         return new AdoptedResource(address, NetworkSchema.SCHEMA, body, Networks.id(network), unsupported);
+    }
+
+    /** Returns whether the network's only address setting is a subnet such as the swarm allocates. */
+    private static boolean isAllocated(Entries body, JsonNode cluster) {
+        List<String> pools = cluster.path("DefaultAddrPool")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+        return Stream.of("gateway", "ip_range", "pool").allMatch(key -> body.get(key) instanceof Value.Nothing)
+                && Values.textOf(body, "subnet")
+                        .flatMap(Cidr::parse)
+                        .filter(subnet -> subnet.prefixLength()
+                                == cluster.path("SubnetSize").asInt(24))
+                        .filter(subnet -> (pools.isEmpty() ? List.of("10.0.0.0/8") : pools)
+                                .stream()
+                                        .flatMap(pool -> Cidr.parse(pool).stream())
+                                        .anyMatch(subnet::overlaps))
+                        .isPresent();
     }
 
     /** Returns the first address of the subnet, which the engine uses as the default gateway. */

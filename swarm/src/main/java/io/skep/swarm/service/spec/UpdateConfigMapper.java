@@ -1,5 +1,6 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Values;
@@ -7,11 +8,14 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.document.ObservedValues;
 import java.math.BigDecimal;
+import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes {@code UpdateConfig} and {@code RollbackConfig}. Stateless. */
 final class UpdateConfigMapper {
+
+    private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
 
     private UpdateConfigMapper() {}
 
@@ -50,10 +54,18 @@ final class UpdateConfigMapper {
                 // The engine omits a delay of zero.
                 .put("delay", Durations.toValue(document.path("Delay").asLong(0), reference, "delay"))
                 .text("failure_action", document.path("FailureAction"))
-                .nanos("monitor", document.path("Monitor"), reference)
+                .put("monitor", monitor(document.path("Monitor").asLong(0), reference))
                 .put("max_failure_ratio", new Numeric(ratio(document.path("MaxFailureRatio"))))
                 .text("order", document.path("Order"));
         return values;
+    }
+
+    /** The engine omits a period of zero and monitors for its default instead, so an omitted period stands for both. */
+    private static Value monitor(long nanos, Entries reference) {
+        Value configured = Durations.toValue(nanos, reference, "monitor");
+        return nanos != 0 || configured.equals(reference.get("monitor"))
+                ? configured
+                : Durations.toValue(DEFAULT_MONITOR.toNanos(), reference, "monitor");
     }
 
     private static BigDecimal ratio(JsonNode node) {
