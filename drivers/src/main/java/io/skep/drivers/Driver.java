@@ -134,6 +134,11 @@ public interface Driver {
         return false;
     }
 
+    /** Returns whether the driver creates a firewall that admits only the swarm's default ports between the hosts. */
+    default boolean filtersSwarmTraffic() {
+        return false;
+    }
+
     /**
      * Returns the names of the settings whose change makes {@link #create} reboot a running host. skep uses them to
      * prepare what runs on the host for the reboot.

@@ -1,5 +1,6 @@
 package io.skep.drivers;
 
+import io.skep.plans.text.UserFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -53,7 +53,7 @@ public final class SshKey {
 
     /** Reads the public key, {@code TYPE BASE64}, from a private key file. Returns empty if the file is not in OpenSSH's format. */
     public static Optional<String> publicKeyOf(Path privateFile) throws IOException {
-        String text = Files.readString(privateFile, StandardCharsets.ISO_8859_1);
+        String text = new String(UserFiles.readBytes(privateFile), StandardCharsets.ISO_8859_1);
         try {
             ByteBuffer file = ByteBuffer.wrap(Base64.getMimeDecoder().decode(text.replaceAll("-----[A-Z ]+-----", "")));
             byte[] magic = new byte[MAGIC.length()];

@@ -46,6 +46,23 @@ class DriverSettingsTest {
                 .doesNotContain("Overlay");
     }
 
+    @Test
+    void does_not_warn_of_a_data_path_port_that_the_firewall_does_not_filter() throws IOException {
+        assertThat(plan(
+                        "driver \"hetzner\" { location = \"fsn1\"  ssh_from = [\"198.51.100.7/32\"] }",
+                        "data_path_port = 7777"))
+                .contains("will be created")
+                .doesNotContain("Overlay");
+    }
+
+    @Test
+    void rejects_ranges_and_ports_that_the_cloud_would_reject() throws IOException {
+        assertThat(plan("driver \"digitalocean\" { region = \"fra1\"  ssh_from = [\"999.0.0.0/8\"] }", ""))
+                .contains("not a valid CIDR range");
+        assertThat(plan(CLOUD.replace("SETTINGS", "image = \"debian\"  open_ports = [\"0\"]"), ""))
+                .contains("not a valid port");
+    }
+
     private String plan(String driver, String swarm) throws IOException {
         Files.writeString(
                 directory.resolve("main.hcl"),

@@ -64,6 +64,11 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
     }
 
     @Override
+    public boolean filtersSwarmTraffic() {
+        return true;
+    }
+
+    @Override
     public int atOnce() {
         return 10;
     }

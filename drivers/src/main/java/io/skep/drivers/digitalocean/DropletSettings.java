@@ -4,6 +4,7 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
@@ -122,6 +123,12 @@ record DropletSettings(Entries entries) {
         if (settings.get("ssh_from") instanceof Value.Items(List<Value> sources) && sources.isEmpty()) {
             problems.add(
                     "No address is allowed to connect by SSH. Add a range, such as ssh_from = [\"198.51.100.7/32\"].");
+        }
+        for (String source : Values.textsOf(settings, "ssh_from")) {
+            if (Cidr.parseBlockOrAddress(source).isEmpty()) {
+                problems.add("ssh_from: \"" + source
+                        + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
+            }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!isValidPort(port)) {

@@ -2,6 +2,7 @@ package io.skep.drivers.openstack;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.data.YamlInput;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ record CloudsFile(Map<String, String> environment) {
 
     private static Map<?, ?> readCloud(Path file, String name) {
         try {
-            return YamlInput.load(Files.readString(file), new JsonSchema()) instanceof Map<?, ?> root
+            return YamlInput.load(UserFiles.readText(file), new JsonSchema()) instanceof Map<?, ?> root
                             && root.get("clouds") instanceof Map<?, ?> clouds
                             && clouds.get(name) instanceof Map<?, ?> cloud
                     ? cloud

@@ -41,7 +41,7 @@ record OpenPorts(String protocol, int first, int last, String source) {
             return false;
         }
         OpenPorts ports = parsePublic(portSpec);
-        return ports.first <= ports.last && ports.last <= 65535;
+        return ports.first > 0 && ports.first <= ports.last && ports.last <= 65535;
     }
 
     boolean isIpv6() {

@@ -71,6 +71,11 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     }
 
     @Override
+    public boolean filtersSwarmTraffic() {
+        return true;
+    }
+
+    @Override
     public int atOnce() {
         return 10;
     }

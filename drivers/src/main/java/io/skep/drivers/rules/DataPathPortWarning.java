@@ -30,8 +30,7 @@ public final class DataPathPortWarning implements OrderRule {
                 .filter(host -> context.change(host) instanceof Change.Create)
                 .flatMap(host -> context.spec(host).flatMap(spec -> Values.textOf(spec, "driver")).stream())
                 .distinct()
-                .filter(driver ->
-                        Drivers.named(driver).settings().attribute("ssh_from").isPresent())
+                .filter(driver -> Drivers.named(driver).filtersSwarmTraffic())
                 .map(driver -> Diagnostic.warning(
                                 "Overlay network traffic may be blocked",
                                 "The swarm has data_path_port = " + port + ", but the firewall that the " + driver

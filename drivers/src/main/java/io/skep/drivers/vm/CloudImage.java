@@ -5,6 +5,7 @@ import io.skep.drivers.Site;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public record CloudImage(String source, Optional<String> checksum) {
             return checksum.map(Checksum::new);
         }
         String list = checksum.get();
-        String lines = isRemote(list) ? Download.fetchText(URI.create(list)) : Files.readString(site.path(list));
+        String lines = isRemote(list) ? Download.fetchText(URI.create(list)) : UserFiles.readText(site.path(list));
         return Optional.of(Checksum.findInList(lines, fileName())
                 .orElseThrow(() -> new UserError("The checksum list " + list + " has no entry for " + fileName()
                         + ". Set checksum to the image's own checksum, or use another image.")));

@@ -47,6 +47,11 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     @Override
+    public boolean filtersSwarmTraffic() {
+        return true;
+    }
+
+    @Override
     public int atOnce() {
         return 20;
     }

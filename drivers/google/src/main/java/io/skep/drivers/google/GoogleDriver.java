@@ -52,6 +52,11 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     @Override
+    public boolean filtersSwarmTraffic() {
+        return true;
+    }
+
+    @Override
     public int atOnce() {
         return 20;
     }
