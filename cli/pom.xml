@@ -130,6 +130,7 @@
           <include>https/app/www/index.html</include>
           <include>stack/*.compose.yaml</include>
           <include>stack/password.txt</include>
+          <include>yaml/topology.yaml</include>
           <include>shop/production.skepvars</include>
           <include>images/make-image.sh</include>
         </includes>

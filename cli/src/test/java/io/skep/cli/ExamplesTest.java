@@ -54,7 +54,8 @@ class ExamplesTest {
     private static List<Path> examples(boolean needsSdk) throws IOException {
         try (Stream<Path> directories = Files.list(EXAMPLES)) {
             return directories
-                    .filter(directory -> Files.exists(directory.resolve("main.hcl")))
+                    .filter(directory -> Files.exists(directory.resolve("main.hcl"))
+                            || Files.exists(directory.resolve("topology.yaml")))
                     .filter(directory ->
                             SDK_EXAMPLES.contains(directory.getFileName().toString()) == needsSdk)
                     .sorted()

@@ -49,6 +49,11 @@ class SchemaCommandTest {
     @ParameterizedTest
     @MethodSource("io.skep.cli.ExamplesTest#examples")
     void accepts_every_example_as_json(Path example) throws IOException {
+        if (Files.exists(example.resolve("topology.yaml"))) {
+            assertThat(errors(Files.readString(example.resolve("topology.yaml"))))
+                    .isEmpty();
+            return;
+        }
         try (Stream<Path> files = Files.walk(example)) {
             List<Path> topologies = files.filter(file -> file.toString().endsWith(".hcl"))
                     .filter(file -> !file.toString().endsWith(".skeptest.hcl"))

@@ -29,6 +29,7 @@ public record Example(String name, String summary, String firstCommand) {
             new Example("quickstart", "a three-node swarm in containers on this machine", "apply"),
             new Example("simulated", "23 hosts in memory; needs no Docker and no account", "apply"),
             new Example("stack", "Compose files deployed as a stack, in memory", "apply"),
+            new Example("yaml", "a topology written in YAML, in memory", "apply"),
             new Example("shop", "modules, variables, checks and tests, in memory", "apply"),
             new Example("classroom", "a cluster for each student that expires, in memory", "apply"),
             new Example("docker-full-stack", "four hosts and six services, in containers or on your hosts", "apply"),

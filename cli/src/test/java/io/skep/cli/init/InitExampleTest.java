@@ -38,7 +38,8 @@ class InitExampleTest {
     @Test
     void every_example_of_the_repository_is_offered() throws IOException {
         try (Stream<Path> examples = Files.list(EXAMPLES)) {
-            assertThat(examples.filter(example -> Files.exists(example.resolve("main.hcl")))
+            assertThat(examples.filter(example -> Files.exists(example.resolve("main.hcl"))
+                                    || Files.exists(example.resolve("topology.yaml")))
                             .map(example -> example.getFileName().toString()))
                     .containsExactlyInAnyOrderElementsOf(names());
         }

@@ -3,11 +3,11 @@ package io.skep.swarm.image;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.UserFiles;
 import io.skep.swarm.engineapi.EngineJson;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -67,7 +67,7 @@ public record DockerConfig(Optional<Path> directory, List<Path> searchPath) impl
         }
         Path file = directory.get().resolve("config.json");
         try {
-            return EngineJson.parse(Files.readAllBytes(file));
+            return EngineJson.parse(UserFiles.readBytes(file));
         } catch (NoSuchFileException e) {
             return MissingNode.getInstance();
         } catch (IOException e) {

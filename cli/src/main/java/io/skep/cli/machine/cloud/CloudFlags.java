@@ -7,12 +7,12 @@ import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineFlag.ValueType;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -127,7 +127,7 @@ public final class CloudFlags {
     private static byte[] readUserData(String flag, String file) {
         String text;
         try {
-            text = Files.readString(Path.of(file));
+            text = UserFiles.readText(Path.of(file));
         } catch (IOException e) {
             throw invalid("--" + flag + ": cannot read " + file + " as UTF-8 text (" + e + ").");
         }

@@ -2,10 +2,10 @@ package io.skep.provision.ssh.auth;
 
 import com.hierynomus.sshj.key.KeyAlgorithm;
 import com.hierynomus.sshj.key.KeyAlgorithms;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.util.Base64;
@@ -46,7 +46,7 @@ final class CertifiedKey {
      * @throws IOException if the file does not contain a certificate of a supported type
      */
     static CertifiedKey read(Path certificate, PrivateKey key) throws IOException {
-        String[] fields = Files.readString(certificate).strip().split("\\s+", 3);
+        String[] fields = UserFiles.readText(certificate).strip().split("\\s+", 3);
         if (fields.length < 2 || !fields[0].endsWith(CERTIFICATE_SUFFIX)) {
             throw new IOException("it does not contain an OpenSSH certificate");
         }
