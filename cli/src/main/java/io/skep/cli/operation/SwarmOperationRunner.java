@@ -143,6 +143,11 @@ public final class SwarmOperationRunner {
         return HostAccess.of(operationContext(), state);
     }
 
+    /** Returns access to the hosts at the addresses that a refresh found. */
+    public HostAccess hostAccess(RefreshResult refresh) {
+        return new HostAccess(operationContext(), refresh.context());
+    }
+
     public FileUploader fileUploader(RefreshResult refresh) {
         return new FileUploader(operationContext(), refresh.context());
     }

@@ -132,6 +132,9 @@ final class SimulatedConnection implements Connection {
                 .map(fleet::applyPortBlocks)
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
                 .or(() -> LatencyProbe.simulate(command, address -> fleet.roundTrip(hostName, address)))
+                .or(() -> host.engine()
+                        .directory()
+                        .respond(command, host.computer()::readFile, host.computer()::writeFile))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
                         "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: "

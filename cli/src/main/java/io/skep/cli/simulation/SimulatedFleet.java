@@ -11,6 +11,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.fake.FakeEngine;
@@ -179,6 +180,18 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         makeUnreachable(name, duration, true);
     }
 
+    /** Restarts a host's engine at a new address. Nothing answers at the previous one. */
+    public void move(String name) {
+        FakeEngine engine = engine(name);
+        engine.moveTo(machines.move(machine(name)));
+        engine.restart();
+    }
+
+    /** Damages the Raft log of a manager, whose swarm mode then fails to start. */
+    public void breakRaftLog(String name) {
+        engine(name).directory().damage();
+    }
+
     /** Makes a host unreachable for the given duration. Its processes keep running. */
     public void cut(String name, Duration duration) {
         makeUnreachable(name, duration, false);
@@ -301,7 +314,10 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     private synchronized SimulatedHost host(SimulatedMachine machine) {
         return hosts.computeIfAbsent(machine.number(), _ -> {
-            FakeEngine engine = new FakeEngine(machine.tag().name(), machine.address(), swarms);
+            FakeEngine engine = new FakeEngine(machine.tag().name(), machine.addressAfter(0), swarms);
+            for (int moves = 1; moves <= machine.moves(); moves++) {
+                engine.moveTo(machine.addressAfter(moves));
+            }
             SimulatedComputer computer =
                     new SimulatedComputer(machine.image(), () -> engine.member().state());
             return new SimulatedHost(machine, computer, engine);
@@ -371,7 +387,14 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         int machineNumber = SimulatedEndpoint.machineNumber(host, outputs);
         String name = SimulatedEndpoint.hostName(host, outputs);
         faultInjectorFor(machineNumber).before(name, "look");
-        requireReachable(machineNumber, name);
+        if (!Values.textOf(outputs, "address")
+                        .orElse("")
+                        .equals(requireReachable(machineNumber, name).engine().address())
+                && machines.findByNumber(machineNumber)
+                        .filter(machine -> machine.moves() > 0)
+                        .isPresent()) {
+            throw new RemoteException(name + ": no route to host", true);
+        }
         SimulatedEndpoint.authenticate(
                 name,
                 outputs,

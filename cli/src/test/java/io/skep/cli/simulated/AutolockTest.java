@@ -98,6 +98,17 @@ class AutolockTest {
     }
 
     @Test
+    void unlock_succeeds_although_the_first_manager_cannot_answer_without_a_quorum() throws Exception {
+        applyTopology(3, "27.5", AUTOLOCK_ON);
+        world.names().forEach(host -> world.engine(host).restart());
+
+        setUnlockKey("SWMKEY-1-wrong");
+        assertThat(runExpecting(1, "swarm", "unlock")).contains("rejected the unlock key", "Set SKEP_UNLOCK_KEY");
+        setUnlockKey(swarm().unlockKey());
+        assertThat(runExpecting(0, "swarm", "unlock")).contains("Unlocked m-0.", "Unlocked m-1.", "Unlocked m-2.");
+    }
+
+    @Test
     void unlocks_a_locked_manager_before_rotating_the_key() throws Exception {
         applyTopology(3, "27.5", AUTOLOCK_ON);
         reboot("m-1");

@@ -84,9 +84,7 @@ class LostManagersTest {
 
         assertThat(runExpecting(8, "plan"))
                 .contains(
-                        "The swarm has lost its quorum",
-                        "The hosts of 2 of 3 managers are missing",
-                        "skep swarm recover");
+                        "The swarm has lost its quorum", "The hosts of 2 of 3 managers are missing", " swarm recover");
         assertThat(runExpecting(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
         assertThat(world.names()).containsExactly("m-0");
     }

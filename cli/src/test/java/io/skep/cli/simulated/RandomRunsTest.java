@@ -75,6 +75,11 @@ class RandomRunsTest {
         runSeries(new Series("placing", PlacementScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }
 
+    @Test
+    void advice_works_after_disasters() throws Exception {
+        runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
+    }
+
     private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}
 
     private void runSeries(Series series) throws Exception {

@@ -1,6 +1,8 @@
 package io.skep.cli.simulated;
 
+import io.skep.cli.simulated.invariants.AdviceWorks;
 import io.skep.cli.simulated.invariants.Invariant;
+import io.skep.cli.simulation.DisasterRun;
 import io.skep.cli.simulation.SimulationHarness;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,9 @@ record Scenario(List<Operation> operations) {
 
     /** Runs the scenario like {@link #run(String)}, and calls {@code onKill} after each operation that was killed. */
     Optional<Violation> run(String name, Runnable onKill) throws InterruptedException {
+        if (operations.stream().anyMatch(operation -> operation.verb().equals("follow"))) {
+            return runDisasters();
+        }
         try (SimulationHarness trial = new SimulationHarness(name)) {
             List<Invariant> invariants = Invariant.all();
             TopologyShape desired = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
@@ -67,6 +72,21 @@ record Scenario(List<Operation> operations) {
                                     ? Optional.empty()
                                     : Optional.of(new Violation(
                                             "NothingLeaks", "left behind " + trial.machines(), operations.getLast())));
+        }
+    }
+
+    private Optional<Violation> runDisasters() throws InterruptedException {
+        try (DisasterRun run = new DisasterRun(
+                operations.stream().anyMatch(operation -> operation.verb().equals("backup")))) {
+            for (Operation operation : operations) {
+                try {
+                    run.perform(operation);
+                } catch (AdviceWorks.Violated violated) {
+                    return Optional.of(
+                            new Violation("AdviceWorks", violated.getMessage() + "\n" + run.transcript(), operation));
+                }
+            }
+            return Optional.empty();
         }
     }
 
@@ -118,7 +138,9 @@ record Scenario(List<Operation> operations) {
     private List<Scenario> simplifications() {
         List<Scenario> smaller = new ArrayList<>();
         for (int index = 0; index < operations.size(); index++) {
-            if (operations.size() > 1) {
+            // A disaster scenario builds its swarm first.
+            if (operations.size() > 1
+                    && (index > 0 || !operations.getFirst().verb().equals("follow"))) {
                 List<Operation> fewer = new ArrayList<>(operations);
                 fewer.remove(index);
                 smaller.add(new Scenario(fewer));

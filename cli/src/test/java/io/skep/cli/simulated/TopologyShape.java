@@ -72,7 +72,7 @@ public record TopologyShape(
     }
 
     /** Returns a copy with the given setting added or replaced, or removed if the value is empty. */
-    TopologyShape with(String name, String value) {
+    public TopologyShape with(String name, String value) {
         TreeMap<String, String> newSettings = new TreeMap<>(settings);
         newSettings.put(name, value);
         newSettings.values().removeIf(String::isEmpty);

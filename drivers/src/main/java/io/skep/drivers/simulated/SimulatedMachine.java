@@ -14,9 +14,10 @@ import java.time.Instant;
  * @param faults the faults to inject, such as {@code fail=0.1,seed=7}; empty for none
  * @param bootedAt when the machine starts responding; {@link #NEVER} while it is off
  * @param authorizedKey the public SSH key that may log in; empty for machines of earlier releases, which need none
+ * @param moves how often the machine has been given another address
  */
 public record SimulatedMachine(
-        int number, HostTag tag, String image, String faults, Instant bootedAt, String authorizedKey) {
+        int number, HostTag tag, String image, String faults, Instant bootedAt, String authorizedKey, int moves) {
 
     /** A time after the end of any simulation. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
@@ -28,22 +29,28 @@ public record SimulatedMachine(
 
     /** Returns the machine's IP address, in 10.0.0.0/8. */
     public String address() {
-        return "10." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255);
+        return addressAfter(moves);
+    }
+
+    /** Returns the address that the machine had after it was moved this often. */
+    public String addressAfter(int moveCount) {
+        return "10." + (((number >> 16) + moveCount * 10) & 255) + "." + (number >> 8 & 255) + "." + (number & 255);
     }
 
     /** Returns the line that represents this machine in the simulation store. */
     String serialize() {
         return String.join(
-                "\t",
-                Integer.toString(number),
-                tag.owner().topology(),
-                tag.owner().lineage(),
-                tag.address().toString(),
-                tag.name(),
-                image,
-                faults,
-                bootedAt.toString(),
-                authorizedKey);
+                        "\t",
+                        Integer.toString(number),
+                        tag.owner().topology(),
+                        tag.owner().lineage(),
+                        tag.address().toString(),
+                        tag.name(),
+                        image,
+                        faults,
+                        bootedAt.toString(),
+                        authorizedKey)
+                + (moves == 0 ? "" : "\t" + moves);
     }
 
     /** Parses the output of {@link #serialize}. */
@@ -56,6 +63,7 @@ public record SimulatedMachine(
                 columns[5],
                 columns[6],
                 Instant.parse(columns[7]),
-                columns.length > 8 ? columns[8] : "");
+                columns.length > 8 ? columns[8] : "",
+                columns.length > 9 ? Integer.parseInt(columns[9]) : 0);
     }
 }

@@ -149,13 +149,33 @@ public final class SimulatedMachines {
         SimulatedMachine existing = byName.get(nameFor(tag));
         Instant bootedAt = existing == null || existing.isOff() ? clock.get().plus(bootTime) : existing.bootedAt();
         SimulatedMachine machine = existing == null
-                ? new SimulatedMachine(++lastNumber, tag, image, faults, bootedAt, authorizedKey)
+                ? new SimulatedMachine(++lastNumber, tag, image, faults, bootedAt, authorizedKey, 0)
                 : new SimulatedMachine(
-                        existing.number(), existing.tag(), existing.image(), faults, bootedAt, authorizedKey);
+                        existing.number(),
+                        existing.tag(),
+                        existing.image(),
+                        faults,
+                        bootedAt,
+                        authorizedKey,
+                        existing.moves());
         if (!machine.equals(existing)) {
             save(machine);
         }
         return machine;
+    }
+
+    /** Gives a machine another address, as an external event, and returns that address. */
+    public synchronized String move(SimulatedMachine machine) {
+        SimulatedMachine moved = new SimulatedMachine(
+                machine.number(),
+                machine.tag(),
+                machine.image(),
+                machine.faults(),
+                machine.bootedAt(),
+                machine.authorizedKey(),
+                machine.moves() + 1);
+        save(moved);
+        return moved.address();
     }
 
     private void save(SimulatedMachine machine) {
@@ -181,7 +201,8 @@ public final class SimulatedMachines {
                     existing.image(),
                     existing.faults(),
                     bootedAt,
-                    existing.authorizedKey()));
+                    existing.authorizedKey(),
+                    existing.moves()));
         }
         return Optional.ofNullable(byName.get(nameFor(tag)));
     }

@@ -52,6 +52,11 @@ final class FakeCluster {
         });
     }
 
+    /** Returns everything that is saved of the cluster. */
+    ObjectNode document() {
+        return document;
+    }
+
     boolean isAutolocked() {
         return document.path("Spec")
                 .path("EncryptionConfig")

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,7 +40,9 @@ public final class FakeEngine implements Connection {
     private static final FakeSwarms SHARED = new FakeSwarms();
 
     private final String name;
-    private final String address;
+    private final String firstAddress;
+    private final Set<String> formerAddresses = ConcurrentHashMap.newKeySet();
+    private final FakeSwarmDirectory directory;
     private final FakeRoutes routes;
     private final boolean recordsRequests;
     private final FakeRegistry registry = new FakeRegistry();
@@ -53,7 +56,7 @@ public final class FakeEngine implements Connection {
     private volatile boolean silent;
     private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
-    private volatile boolean hasRaftCopy;
+    private volatile String address;
     private volatile ApiVersion version = ApiVersion.NEWEST;
 
     /** Creates a host in the default simulation, which all engines created with this constructor share. */
@@ -69,6 +72,8 @@ public final class FakeEngine implements Connection {
         this.name = name;
         this.address = address;
         this.swarms = swarms;
+        this.firstAddress = address;
+        this.directory = new FakeSwarmDirectory(this, swarms);
         this.recordsRequests = swarms == SHARED;
         this.routes = new FakeRoutes(this, swarms);
         swarms.restore(this, member());
@@ -80,6 +85,35 @@ public final class FakeEngine implements Connection {
 
     public String address() {
         return address;
+    }
+
+    /** Returns the address that the host was created with, under which its data is saved. */
+    String firstAddress() {
+        return firstAddress;
+    }
+
+    /** Gives the host another address. The engine still advertises the previous one, where nothing listens. */
+    public void moveTo(String newAddress) {
+        String previous = address;
+        address = newAddress;
+        addFormerAddress(previous);
+        member().markDirty();
+    }
+
+    void addFormerAddress(String former) {
+        if (!former.equals(address)) {
+            formerAddresses.add(former);
+        }
+    }
+
+    /** Returns whether this is an address, with or without the swarm's port, at which the node no longer is. */
+    boolean hasLeft(String endpoint) {
+        return !formerAddresses.isEmpty() && formerAddresses.contains(endpoint.replace(":2377", ""));
+    }
+
+    /** Returns the engine's {@code swarm} directory. */
+    public FakeSwarmDirectory directory() {
+        return directory;
     }
 
     /** Makes the host unreachable. Its swarm reports the node as down. */
@@ -148,7 +182,8 @@ public final class FakeEngine implements Connection {
      * address.
      */
     boolean listensOn(String endpoint) {
-        return endpoint.equals(address + ":2377") || endpoint.equals(member().advertiseAddress() + ":2377");
+        return !hasLeft(endpoint)
+                && (endpoint.equals(address + ":2377") || endpoint.equals(member().advertiseAddress() + ":2377"));
     }
 
     /** Returns the registries that this engine can reach. */
@@ -241,20 +276,13 @@ public final class FakeEngine implements Connection {
         }
         if (line.startsWith("journalctl -u docker -n 20000 ")) {
             return Optional.of(new CommandResult(0, VOTE_LOG_LINE, ""));
-        } else if (line.startsWith("grep -q ENCRYPTED ")) {
-            return Optional.of(new CommandResult(1, "", ""));
         }
         if (isNatCommand(line)) {
             return Optional.of(member().runIptables(line));
         } else if (line.startsWith("curl -4 ")) {
             return Optional.of(FakeLegacySwarm.info(containers().all(), line));
         }
-        if (line.startsWith("find ") && line.contains("swarm-before-")) {
-            return Optional.of(new CommandResult(0, hasRaftCopy ? "/var/lib/docker/swarm-before-now\n" : "", ""));
-        } else if (line.contains("/swarm-before-")) {
-            hasRaftCopy = true;
-            return Optional.of(new CommandResult(0, "", ""));
-        }
+
         boolean succeeds = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
                 || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
         return succeeds ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();

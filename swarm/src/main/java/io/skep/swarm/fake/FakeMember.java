@@ -85,11 +85,12 @@ public final class FakeMember {
     /** Sets the address that the node advertises to other nodes. */
     void setAdvertiseAddress(String address) {
         advertiseAddress = address;
+        markDirty();
         changeListener.run();
     }
 
     /** Returns the advertised address, or an empty string if the engine is not in a swarm. */
-    String advertiseAddress() {
+    public String advertiseAddress() {
         return advertiseAddress;
     }
 
@@ -114,6 +115,7 @@ public final class FakeMember {
             case "-D" -> natRules.remove(rule);
             default -> natRules.add(rule);
         }
+        markDirty();
         changeListener.run();
         return new CommandResult(0, "", "");
     }
@@ -177,7 +179,7 @@ public final class FakeMember {
                 .put("trouble", error)
                 .put("key", unlockKey)
                 .put("advertised", advertiseAddress)
-                .put("swarm", currentSwarm == null ? "" : currentSwarm.id())
+                .put("swarm", currentSwarm == null ? "" : currentSwarm.key())
                 .put("managers", String.join(" ", managers))
                 .put("rules", String.join("\n", natRules));
         document.set("networks", networks.toJson());

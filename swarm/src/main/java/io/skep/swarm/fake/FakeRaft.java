@@ -17,12 +17,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeRaft {
 
+    static final FakeResponse NO_LEADER = FakeResponse.error(
+            500,
+            "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.");
+
     private final FakeStore store;
     private final Map<String, FakeEngine> engines;
     private final Set<String> dirtyNodes = new HashSet<>();
     private final TreeSet<String> managers = new TreeSet<>();
     private String leader = "";
     private boolean membershipChanged = true;
+
+    /** Whether Raft has no working address for any manager. Workers then reach one only through a redirect. */
+    private boolean addressesLost;
 
     FakeRaft(FakeStore store, Map<String, FakeEngine> engines) {
         this.store = store;
@@ -51,11 +58,8 @@ final class FakeRaft {
     /** Returns whether the caller can connect to every reachable manager at the address that Raft stores for it. */
     boolean areManagersReachableFrom(FakeEngine caller) {
         return managers.stream().filter(this::isReachable).allMatch(manager -> {
-            String raftAddress = store.find("nodes", manager)
-                    .map(node -> node.path("ManagerStatus").path("Addr").asString(""))
-                    .orElse("");
             FakeEngine engine = engines.get(manager);
-            return engine != null && engine.listensOn(caller.member().applyNat(raftAddress));
+            return engine != null && engine.listensOn(caller.member().applyNat(raftAddress(manager)));
         });
     }
 
@@ -88,7 +92,6 @@ final class FakeRaft {
         for (String nodeId : dirtyNodes) {
             Optional<ObjectNode> node = store.find("nodes", nodeId);
             boolean manages = node.filter(FakeRaft::isManager).isPresent();
-            node.ifPresent(storedNode -> updateStatus((ObjectNode) storedNode.path("Status"), nodeId));
             if (manages) {
                 managers.add(nodeId);
             } else {
@@ -96,11 +99,19 @@ final class FakeRaft {
                 node.ifPresent(storedNode -> storedNode.remove("ManagerStatus"));
             }
         }
-        dirtyNodes.clear();
         if (!managers.contains(leader) || !isReachable(leader)) {
             leader = managers.stream().filter(this::isReachable).findFirst().orElse("");
         }
         managers.forEach(this::updateManagerStatus);
+        boolean lostBefore = addressesLost;
+        addressesLost =
+                !managers.isEmpty() && managers.stream().allMatch(manager -> hasLeft(manager, raftAddress(manager)));
+        if (addressesLost || lostBefore) {
+            store.list("nodes").forEach(node -> dirtyNodes.add(FakeStore.idOf(node)));
+        }
+        dirtyNodes.forEach(nodeId ->
+                store.find("nodes", nodeId).ifPresent(node -> updateStatus((ObjectNode) node.path("Status"), nodeId)));
+        dirtyNodes.clear();
     }
 
     /**
@@ -183,6 +194,35 @@ final class FakeRaft {
         return engine != null
                 && !engine.isUnreachable()
                 && engine.member().nodeId().equals(nodeId)
-                && engine.member().knowsNodeId();
+                && engine.member().knowsNodeId()
+                && !isCutOff(nodeId);
+    }
+
+    /**
+     * Returns whether a changed address separates a node from the swarm: a manager that the other managers cannot dial, or
+     * a worker that cannot dial any manager.
+     */
+    boolean isCutOff(String nodeId) {
+        FakeEngine engine = engines.get(nodeId);
+        if (engine == null) {
+            return false;
+        }
+        if (managers.contains(nodeId)) {
+            return managers.size() > 1 && engine.hasLeft(engine.member().advertiseAddress());
+        }
+        return addressesLost
+                && managers.stream()
+                        .allMatch(manager -> hasLeft(manager, engine.member().applyNat(raftAddress(manager))));
+    }
+
+    private boolean hasLeft(String nodeId, String endpoint) {
+        FakeEngine engine = engines.get(nodeId);
+        return engine != null && engine.hasLeft(endpoint);
+    }
+
+    private String raftAddress(String manager) {
+        return store.find("nodes", manager)
+                .map(node -> node.path("ManagerStatus").path("Addr").asString(""))
+                .orElse("");
     }
 }

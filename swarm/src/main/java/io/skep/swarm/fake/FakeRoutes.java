@@ -95,7 +95,7 @@ final class FakeRoutes {
                 && member.state().equals("active")
                 && (currentSwarm.isManager(member.nodeId()) || member.staleManagerRole())) {
             swarm.put("ControlAvailable", true);
-            boolean hasLeader = currentSwarm.hasLeader();
+            boolean hasLeader = currentSwarm.hasLeaderFor(member.nodeId());
             swarm.set("Cluster", hasLeader ? currentSwarm.description(false) : EngineJson.object());
             if (!hasLeader) {
                 swarm.put("Error", "rpc error: code = Unknown desc = The swarm does not have a leader.");
@@ -121,7 +121,13 @@ final class FakeRoutes {
                 throw new IllegalStateException(
                         "forcing a new cluster on a node that is not an active manager makes its engine unresponsive");
             }
-            currentSwarm.forceNewCluster(member.nodeId());
+            if (!currentSwarm.unlockKey().isEmpty()) {
+                // The engine loses its swarm (moby/moby#36852).
+                member.leave();
+                return FakeResponse.error(500, "Swarm is encrypted and needs to be unlocked before it can be used.");
+            }
+            currentSwarm.forceNewCluster(member.nodeId(), swarms);
+            engine.stopTasks();
             member.setAdvertiseAddress(body.path("AdvertiseAddr").asString(engine.address()));
             return FakeResponse.ok(EngineJson.parse("\"" + member.nodeId() + "\""));
         }
@@ -138,7 +144,9 @@ final class FakeRoutes {
         if (!member.state().equals("inactive")) {
             return FakeResponse.error(503, "This node is already part of a swarm.");
         }
-        FakeSwarm targetSwarm = swarms.findByToken(body.path("JoinToken").asString(""));
+        FakeSwarm targetSwarm = swarms.findByToken(
+                body.path("JoinToken").asString(""),
+                member.applyNat(body.path("RemoteAddrs").path(0).asString("")));
         if (targetSwarm == null) {
             return FakeResponse.error(400, "invalid join token");
         }
@@ -166,9 +174,14 @@ final class FakeRoutes {
         if (!member.state().equals("locked")) {
             return FakeResponse.error(409, "swarm is not locked");
         }
-        return member.unlock(body.path("UnlockKey").asString(""))
+        if (!member.unlock(body.path("UnlockKey").asString(""))) {
+            return FakeResponse.error(400, "swarm could not be unlocked: invalid key provided");
+        }
+        // The engine answers only once the swarm has a leader, so without one the request times out.
+        FakeSwarm currentSwarm = member.swarm();
+        return currentSwarm == null || currentSwarm.hasLeaderFor(member.nodeId())
                 ? FakeResponse.empty()
-                : FakeResponse.error(400, "swarm could not be unlocked: invalid key provided");
+                : FakeResponse.error(503, "context deadline exceeded");
     }
 
     private FakeResponse leave(boolean force) {
@@ -204,7 +217,9 @@ final class FakeRoutes {
             }
             return FakeResponse.error(503, member.error().isEmpty() ? NOT_A_MANAGER_MESSAGE : member.error());
         }
-        return currentSwarm.handle(method, path, query, body);
+        return currentSwarm.hasLeaderFor(member.nodeId())
+                ? currentSwarm.handle(method, path, query, body)
+                : FakeRaft.NO_LEADER;
     }
 
     private static Map<String, String> parseQuery(String text) {

@@ -19,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class FakeSwarm {
 
+    private final String key;
     private final String id;
     private final FakeCluster cluster;
     private final FakeStore store;
@@ -32,8 +33,9 @@ public final class FakeSwarm {
     private boolean imagesChanged;
 
     /** Creates a swarm from the body of an init request and a store with its objects. */
-    FakeSwarm(String id, ObjectNode init, FakeStore store, Runnable save) {
-        this.id = id;
+    FakeSwarm(String key, ObjectNode init, FakeStore store, Runnable save) {
+        this.key = key;
+        this.id = init.path("ID").asString(key);
         this.cluster = new FakeCluster(id, init, save);
         this.store = store;
 
@@ -44,7 +46,12 @@ public final class FakeSwarm {
         this.raft = new FakeRaft(store, engines);
     }
 
-    /** Returns the cluster ID, which is unique within the simulation. */
+    /** Returns the name under which the swarm is saved, which is unique within the simulation. */
+    String key() {
+        return key;
+    }
+
+    /** Returns the cluster ID. A swarm that was restored from this one, or split off it, has the same. */
     public String id() {
         return id;
     }
@@ -94,9 +101,62 @@ public final class FakeSwarm {
         return EngineJson.parse(handleCreate(kind, body).body()).path("ID").asString("");
     }
 
-    /** Makes the given node the only manager, like {@code docker swarm init --force-new-cluster}. */
-    synchronized void forceNewCluster(String nodeId) {
-        raft.forceNewCluster(nodeId);
+    /**
+     * Makes the given node the only manager, like {@code docker swarm init --force-new-cluster}. The other managers never
+     * learn of it. They keep their own logs, and elect a leader if enough of them return.
+     */
+    void forceNewCluster(String nodeId, FakeSwarms swarms) {
+        ObjectNode log;
+        Map<String, FakeEngine> others;
+        synchronized (this) {
+            log = raftLog();
+            others = new TreeMap<>(engines);
+            others.entrySet()
+                    .removeIf(other -> other.getKey().equals(nodeId)
+                            || !isManager(other.getKey())
+                            || !other.getValue().member().nodeId().equals(other.getKey()));
+            others.keySet().forEach(this::detach);
+            raft.forceNewCluster(nodeId);
+        }
+        if (!others.isEmpty()) {
+            FakeSwarm remainder = swarms.startFrom(log);
+            others.forEach((otherId, engine) -> {
+                engine.member().setMembership(engine.member().state(), otherId, remainder);
+                remainder.attach(engine, otherId);
+            });
+        }
+    }
+
+    /** Returns what a manager has on disk: the swarm's settings, keys and objects. Tasks are recreated from services. */
+    synchronized ObjectNode raftLog() {
+        raft.refresh();
+        ObjectNode log = EngineJson.object();
+        log.set("cluster", cluster.document().deepCopy().put("ID", id));
+        ObjectNode objects = log.putObject("objects");
+        for (String kind : List.of("nodes", "networks", "services", "secrets", "configs", "volumes")) {
+            store.list(kind).forEach(object -> objects.set(kind + "/" + FakeStore.idOf(object), object.deepCopy()));
+        }
+        return log;
+    }
+
+    /** Disconnects a node's engine, which continues elsewhere. */
+    synchronized void detach(String nodeId) {
+        engines.remove(nodeId);
+        raft.markDirty(nodeId);
+    }
+
+    /** Returns whether one of the swarm's managers runs at this {@code address:port}. */
+    synchronized boolean hasManagerAt(String endpoint) {
+        return store.candidates("nodes", EngineJson.parse("{\"role\":[\"manager\"]}")).stream()
+                .map(FakeStore::idOf)
+                .anyMatch(nodeId -> engines.containsKey(nodeId)
+                        && engines.get(nodeId).listensOn(endpoint)
+                        && engines.get(nodeId).member().nodeId().equals(nodeId));
+    }
+
+    /** Returns whether the manager with this ID is in contact with a leader. */
+    synchronized boolean hasLeaderFor(String nodeId) {
+        return hasLeader() && !raft.isCutOff(nodeId);
     }
 
     /** Simulates an engine that starts from another node's Raft log and takes over that node's identity. */
@@ -106,7 +166,7 @@ public final class FakeSwarm {
     }
 
     /** Returns whether the swarm has a leader and can serve requests. */
-    synchronized boolean hasLeader() {
+    public synchronized boolean hasLeader() {
         raft.refresh();
         return raft.hasLeader();
     }
@@ -211,7 +271,8 @@ public final class FakeSwarm {
                 .findFirst();
     }
 
-    synchronized boolean isManager(String nodeId) {
+    /** Returns whether the node is one of the swarm's managers. */
+    public synchronized boolean isManager(String nodeId) {
         return store.find("nodes", nodeId).filter(FakeRaft::isManager).isPresent();
     }
 
@@ -242,7 +303,7 @@ public final class FakeSwarm {
         node.set("Spec", nodeSpec);
         node.set("Description", engine.description().put("Hostname", engine.name()));
         node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
-        String nodeId = store.add("nodes", "node" + id, node);
+        String nodeId = store.add("nodes", "node" + key, node);
         attach(engine, nodeId);
         return nodeId;
     }
@@ -261,9 +322,7 @@ public final class FakeSwarm {
     synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {
         raft.refresh();
         if (!raft.hasLeader()) {
-            return FakeResponse.error(
-                    500,
-                    "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.");
+            return FakeRaft.NO_LEADER;
         }
         reconcile();
         FakeResponse response = route(method, path, query, body);
@@ -318,7 +377,7 @@ public final class FakeSwarm {
                 FakeServices.validate(body)
                         .orElseGet(() -> handleObjectRequest(method, parts, query, FakeServices.normalize(body)));
             case "nodes", "networks", "tasks", "secrets", "configs" -> handleObjectRequest(method, parts, query, body);
-            case "volumes" -> volumes.handle(method, parts, query, body, "volumes" + id);
+            case "volumes" -> volumes.handle(method, parts, query, body, "volumes" + key);
             default -> FakeResponse.notFound("page");
         };
     }
@@ -371,7 +430,7 @@ public final class FakeSwarm {
             return FakeResponse.error(409, "name conflicts with an existing object: " + name + " already in use");
         }
         if (kind.equals("networks")) {
-            return networks.create(kind + id, body);
+            return networks.create(kind + key, body);
         }
         ObjectNode requestedSpec = body.deepCopy();
         if (kind.equals("secrets")) {
@@ -379,7 +438,7 @@ public final class FakeSwarm {
         }
         ObjectNode object = EngineJson.object();
         object.set("Spec", requestedSpec);
-        String objectId = store.add(kind, kind + id, object);
+        String objectId = store.add(kind, kind + key, object);
         return new FakeResponse(
                 201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
     }

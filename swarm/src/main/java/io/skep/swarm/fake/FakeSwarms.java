@@ -3,12 +3,14 @@ package io.skep.swarm.fake;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,7 +28,7 @@ public final class FakeSwarms {
 
     private final SimulationStore storage;
     private final SortedMap<String, String> saved;
-    private final Map<String, FakeSwarm> byId = new ConcurrentHashMap<>();
+    private final Map<String, FakeSwarm> byId = new ConcurrentSkipListMap<>();
     private int lastId;
     private volatile boolean hasHardware = true;
 
@@ -75,15 +77,32 @@ public final class FakeSwarms {
         return swarm;
     }
 
+    /** Starts a swarm from a {@linkplain FakeSwarm#raftLog Raft log}. It has the same ID as the original, and no engines. */
+    synchronized FakeSwarm startFrom(JsonNode log) {
+        String key = "cluster" + ++lastId;
+        SortedMap<String, String> objects = new TreeMap<>();
+        log.path("objects")
+                .properties()
+                .forEach(object ->
+                        objects.put(SWARM_PREFIX + key + "/" + object.getKey(), EngineJson.write(object.getValue())));
+        objects.forEach((name, text) -> storage.put(name, () -> text));
+        ObjectNode init = (ObjectNode) log.path("cluster").deepCopy();
+        FakeSwarm swarm = newSwarm(key, init, new FakeStore(objects, storage, SWARM_PREFIX + key));
+        storage.put(SWARM_PREFIX + key, () -> EngineJson.write(init));
+        byId.put(key, swarm);
+        return swarm;
+    }
+
     private FakeSwarm newSwarm(String id, ObjectNode init, FakeStore store) {
         return new FakeSwarm(id, init, store, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
     }
 
+    /** Returns the swarm that accepts a token. Copies of a swarm share their tokens, so the address decides. */
     @Nullable
-    FakeSwarm findByToken(String token) {
+    FakeSwarm findByToken(String token, String remoteAddress) {
         return byId.values().stream()
                 .filter(swarm -> token.equals(swarm.token("manager")) || token.equals(swarm.token("worker")))
-                .findFirst()
+                .max(Comparator.comparing(swarm -> swarm.hasManagerAt(remoteAddress)))
                 .orElse(null);
     }
 
@@ -94,35 +113,35 @@ public final class FakeSwarms {
 
     /** Saves an engine's swarm membership after a change. */
     void save(FakeEngine engine, FakeMember member) {
-        storage.put(MEMBER_PREFIX + engine.address(), () -> EngineJson.write(member.toJson()));
+        storage.put(MEMBER_PREFIX + engine.firstAddress(), () -> EngineJson.write(member.toJson()));
     }
 
     /** Saves an engine's containers after a change. */
     void save(FakeEngine engine, FakeContainers containers) {
-        storage.put(CONTAINERS_PREFIX + engine.address(), () -> EngineJson.write(containers.toJson()));
+        storage.put(CONTAINERS_PREFIX + engine.firstAddress(), () -> EngineJson.write(containers.toJson()));
     }
 
     /** Saves an engine's images after a change. */
     void save(FakeEngine engine, FakeImages images) {
-        storage.put(IMAGES_PREFIX + engine.address(), () -> EngineJson.write(images.toJson()));
+        storage.put(IMAGES_PREFIX + engine.firstAddress(), () -> EngineJson.write(images.toJson()));
     }
 
     /** Deletes the saved data of an engine whose host was destroyed. */
     public void forget(FakeEngine engine) {
-        storage.remove(CONTAINERS_PREFIX + engine.address());
-        storage.remove(MEMBER_PREFIX + engine.address());
-        storage.remove(IMAGES_PREFIX + engine.address());
+        storage.remove(CONTAINERS_PREFIX + engine.firstAddress());
+        storage.remove(MEMBER_PREFIX + engine.firstAddress());
+        storage.remove(IMAGES_PREFIX + engine.firstAddress());
     }
 
     /** Restores an engine's saved swarm membership and containers. */
     void restore(FakeEngine engine, FakeMember member) {
-        Optional.ofNullable(saved.get(IMAGES_PREFIX + engine.address()))
+        Optional.ofNullable(saved.get(IMAGES_PREFIX + engine.firstAddress()))
                 .map(EngineJson::parse)
                 .ifPresent(engine.images()::restore);
-        Optional.ofNullable(saved.get(CONTAINERS_PREFIX + engine.address()))
+        Optional.ofNullable(saved.get(CONTAINERS_PREFIX + engine.firstAddress()))
                 .map(EngineJson::parse)
                 .ifPresent(engine.containers()::restore);
-        Optional.ofNullable(saved.get(MEMBER_PREFIX + engine.address()))
+        Optional.ofNullable(saved.get(MEMBER_PREFIX + engine.firstAddress()))
                 .map(EngineJson::parse)
                 .ifPresent(document -> {
                     FakeSwarm swarm = byId.get(document.path("swarm").asString(""));

@@ -35,7 +35,7 @@ public final class SwarmDirectory {
     }
 
     /** Returns the step with which the user takes a host out of its swarm and keeps that swarm's data. */
-    static NextStep setAside(Address host, String dataRoot) {
+    public static NextStep setAside(Address host, String dataRoot) {
         return new NextStep.RunOnHost(
                 host.label(),
                 "systemctl stop docker.socket docker && "

@@ -1,6 +1,8 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -8,6 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
+import io.skep.swarm.manager.SwarmDirectory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +44,31 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
                         .map(survivor -> survivor.host().label() + ": "
                                 + survivor.position().describe())
                         .toList());
+    }
+
+    /**
+     * Fails if the selected manager is autolocked. Its swarm works again only if other managers return, so the last resort
+     * is a new one.
+     */
+    public void requireRecoverable(ReadContext context, LeaderlessSwarm leaderless)
+            throws RemoteException, InterruptedException {
+        String dataRoot = DataRoot.of(HostEngines.reader(context, best));
+        if (!context.connectReadOnly(best)
+                .query(RaftCommands.testKeyEncrypted(dataRoot))
+                .isSuccess()) {
+            return;
+        }
+        List<NextStep> steps = new ArrayList<>(List.of(NextStep.manual(
+                "Bring enough managers back online, at their previous addresses, and run `skep swarm unlock`. Continue only"
+                        + " if you cannot, to set the Raft logs aside and start a new, empty swarm.")));
+        for (Address host : leaderless.responding()) {
+            steps.add(SwarmDirectory.setAside(host, DataRoot.of(HostEngines.reader(context, host))));
+        }
+        steps.add(NextStep.skep("apply"));
+        throw new UserError(
+                best.label() + " is autolocked and cannot be made the only manager, because its engine would"
+                        + " lose the swarm (moby/moby#36852). Nothing was changed.",
+                steps);
     }
 
     /** Selects the highest exact position, unless another manager's file names prove that its log is longer. */

@@ -14,10 +14,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.cluster.UpdateSwarm;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
@@ -152,14 +148,7 @@ class MovedManagersTest {
 
     /** Moves an only manager to an engine with another address, which goes on advertising the previous one. */
     private void move(String name, String address) throws Exception {
-        FakeEngine before = fleet.engine(name);
-        FakeEngine after = new FakeEngine(name, address);
-        fleet.swarmOf(name).takesPlace(after, before.member().nodeId());
-        new EngineApi(name, after)
-                .post(
-                        ApiPath.to("/swarm/init"),
-                        EngineJson.object().put("ForceNewCluster", true).put("AdvertiseAddr", before.address()));
-        fleet.engines.put(name, after);
+        fleet.engine(name).moveTo(address);
         changeAddress(name, address);
     }
 

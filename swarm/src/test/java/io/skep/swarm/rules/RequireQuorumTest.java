@@ -2,6 +2,7 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
@@ -40,7 +41,7 @@ class RequireQuorumTest {
         assertThat(applyRule(UNREACHABLE, Set.of("b", "c"))).singleElement().satisfies(error -> {
             assertThat(error.severity()).isEqualTo(Severity.ERROR);
             assertThat(error.detail()).contains("The hosts of 2 of 3 managers are missing or being replaced (b, c)");
-            assertThat(error.hint()).hasValueSatisfying(hint -> assertThat(hint).contains("skep swarm recover"));
+            assertThat(NextStep.of(error)).containsExactly(NextStep.skep("swarm", "recover"));
         });
     }
 

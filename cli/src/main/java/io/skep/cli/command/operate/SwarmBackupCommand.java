@@ -3,7 +3,6 @@ package io.skep.cli.command.operate;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
-import io.skep.cli.simulation.SimulatedEndpoint;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.refresh.RefreshResult;
@@ -78,7 +77,6 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             BackupSource source = BackupSource.select(
                     runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
             source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
-            rejectSimulatedHost(state.get(), source.address().as("host"));
             runner.print(source.workload().describe(source.address().label()));
             runner.warn(source.workload().warnings(source.address().label()));
 
@@ -93,17 +91,6 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             return downloadBackup(session, runner, source, encryption);
         } catch (RemoteException e) {
             throw new UserError("No backup was taken: " + e.getMessage(), e);
-        }
-    }
-
-    /** Fails if the host is simulated, because a simulated swarm has no Raft files to back up or restore. */
-    static void rejectSimulatedHost(State state, Address host) {
-        if (state.resource(host)
-                .filter(resourceState -> SimulatedEndpoint.isSimulated(resourceState.outputs()))
-                .isPresent()) {
-            throw new UserError(
-                    "Host " + host.label()
-                            + " is simulated, and a simulated swarm cannot be backed up or restored. Nothing was changed. Use hosts that run a real Docker Engine.");
         }
     }
 

@@ -80,10 +80,11 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                             : ExitCode.REFUSED;
                 }
                 case Managers.SearchResult.NoSwarm() -> {
-                    runner.print(
-                            "The swarm cannot be recovered, because none of its managers remains. If you have a backup, create"
-                                    + " the hosts and run `" + program + " swarm restore FILE -host=NAME`.");
-                    yield ExitCode.FAILED;
+                    throw new UserError(
+                            "The swarm cannot be recovered, because none of its managers remains.",
+                            NextStep.manual(
+                                    "If you have a backup, create the hosts and run `skep swarm restore FILE -host=NAME`. Continue only without one, to start a new, empty swarm."),
+                            NextStep.skep("apply"));
                 }
                 case Managers.SearchResult.Unavailable(
                         String reason,
@@ -93,6 +94,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                         throw new UserError(toSentence(reason), nextSteps);
                     }
                     SurvivingManagers survivors = SurvivingManagers.compare(refresh.context(), leaderless.get());
+                    survivors.requireRecoverable(refresh.context(), leaderless.get());
                     RecoveryImpact impact = RecoveryImpact.of(refresh.context(), state.get(), leaderless.get());
                     runner.print(describeRecovery(leaderless.get(), survivors)
                             + impact.describe(survivors.best().label()));
@@ -122,6 +124,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                 options.output().canPrompt() && prompt.confirm(runner.commandLine(RECOVER) + " -auto-approve");
         if (!confirmed) {
             runner.print("Canceled. Nothing was changed.");
+            runner.advise(NextStep.manual("To confirm without a prompt, add -auto-approve."));
         }
         return confirmed;
     }

@@ -15,7 +15,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupMetadata;
 import io.skep.swarm.recovery.RecoveryOperations;
@@ -80,8 +79,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         try {
             RefreshResult refreshResult = runner.refresh(state.get());
             backup.metadata().requireSameSwarm(refreshResult.context());
-            HostLookup.find(refreshResult.context(), String.valueOf(host))
-                    .ifPresent(hostAddress -> SwarmBackupCommand.rejectSimulatedHost(state.get(), hostAddress));
+
             RestoreTarget destination =
                     RestoreTarget.resolve(refreshResult.context(), String.valueOf(host), backup.metadata());
             runner.print(describeRestore(backup.metadata(), destination.host()));
@@ -127,6 +125,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                 || (options.output().canPrompt() && prompt.confirm(runner.commandLine(resume) + " -auto-approve"));
         if (!confirmed) {
             runner.print("Nothing was done.");
+            runner.advise(NextStep.manual("To confirm without a prompt, add -auto-approve."));
         }
         return confirmed;
     }

@@ -5,6 +5,7 @@ import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -45,8 +46,9 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        List<Outcome> outcomes =
-                ManagerUnlocker.unlockAll(runner.hostAccess(state.get()), manager -> requireKey(session, manager));
+        // After a power cut, hosts may have other addresses than the state has.
+        HostAccess hosts = runner.hostAccess(runner.refresh(state.get()));
+        List<Outcome> outcomes = ManagerUnlocker.unlockAll(hosts, manager -> requireKey(session, manager));
         List<String> failures = new ArrayList<>();
         for (Outcome outcome : outcomes) {
             switch (outcome) {
@@ -58,7 +60,7 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         if (!failures.isEmpty()) {
             runner.refuse(
                     "Some managers could not be unlocked: " + String.join("; ", failures),
-                    nextSteps(runner.readContext(state.get())));
+                    nextSteps(hosts.readContext()));
             return ExitCode.FAILED;
         }
         runner.print(

@@ -1,0 +1,97 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How next steps are printed. {@link RandomRunsTest} checks that they work. */
+class NextStepsTest {
+    private final AtomicInteger requestsToLostManager = new AtomicInteger();
+    private final Path directory;
+    private final SimulatedWorld world;
+    private final SimulatedSkep skep;
+
+    NextStepsTest(@TempDir Path directory) {
+        FakePace clock = new FakePace();
+        this.directory = directory;
+        this.world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
+            @Override
+            public void before(String host, String request) {
+                requestsToLostManager.addAndGet(host.equals("m-2") ? 1 : 0);
+            }
+
+            @Override
+            public void after(String host, String request) {}
+        });
+        this.skep = new SimulatedSkep(directory, world, clock);
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    @Test
+    void a_step_that_many_errors_share_is_said_once_with_the_users_invocation() throws IOException {
+        loseQuorum(3);
+
+        assertThat(skep.type("plan").err())
+                .containsOnlyOnce("swarm recover")
+                .endsWith("  skep -chdir=" + directory + " swarm recover\n");
+        assertThat(skep.type("plan", "-json").out().lines().filter(line -> line.contains("[\"swarm\",\"recover\"]")))
+                .anyMatch(line -> line.contains("\"type\":\"diagnostic\""))
+                .last()
+                .asString()
+                .contains("\"type\":\"next_steps\"");
+    }
+
+    @Test
+    void an_error_without_a_step_of_its_own_gets_a_general_one() throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), "host {");
+
+        Left plan = skep.type("plan");
+
+        assertThat(plan.err()).endsWith("Next step:\n  Fix the error, then run the command again.\n");
+        assertThat(skep.type("destroy", "-json", "-auto-approve").out()).contains("\"type\":\"manual\"");
+    }
+
+    @Test
+    void without_a_quorum_more_resources_do_not_mean_more_requests() throws IOException {
+        assertThat(requestsOfAPlan(8)).isEqualTo(requestsOfAPlan(1));
+    }
+
+    private int requestsOfAPlan(int networks) throws IOException {
+        loseQuorum(networks);
+        requestsToLostManager.set(0);
+        assertThat(skep.type("plan", "-parallelism=1").err()).contains("lost quorum");
+        return requestsToLostManager.get();
+    }
+
+    private void loseQuorum(int networks) throws IOException {
+        world.mend();
+        Files.writeString(directory.resolve("main.hcl"), """
+                skep { name = "shop" }
+                host "m" {
+                  count = 3
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                network "n" { count = %d }
+                """.formatted(networks));
+        Left apply = skep.type("apply", "-auto-approve");
+        assertThat(apply.exit()).as(apply.err()).isZero();
+        world.cut("m-1", Duration.ofDays(1));
+        world.cut("m-2", Duration.ofDays(1));
+    }
+}
