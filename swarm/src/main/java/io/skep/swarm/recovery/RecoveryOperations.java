@@ -70,13 +70,13 @@ public final class RecoveryOperations {
         return steps;
     }
 
-    private static List<ExpelManager> expulsions(State state, Address survivor, String survivorId) {
+    private static List<ExpelNode> expulsions(State state, Address survivor, String survivorId) {
         return state.resources().values().stream()
                 .filter(node ->
                         node.address().kind().equals("node") && !node.address().equals(survivor.as("node")))
                 .filter(node -> Values.textOf(node.outputs(), "role").equals(Optional.of(NodeDocument.MANAGER))
                         || storedNodeId(state, node.address()).equals(survivorId))
-                .map(node -> new ExpelManager(node.address(), survivorId))
+                .map(node -> new ExpelNode(node.address(), survivorId))
                 .toList();
     }
 
@@ -114,8 +114,8 @@ public final class RecoveryOperations {
                 UnpackRaft.class,
                 "EndRestoration",
                 FinishRestore.class,
-                "ExpelManager",
-                ExpelManager.class,
+                "ExpelNode",
+                ExpelNode.class,
                 "ResetRestoredNode",
                 ResetRestoredNode.class);
     }

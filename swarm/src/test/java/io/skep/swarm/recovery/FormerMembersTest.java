@@ -106,7 +106,7 @@ class FormerMembersTest {
         String id = id("a");
         fleet.engine("a").member().setStateAndError("error", "irreparable WAL error");
         fleet.swarmOf("a").takesPlace(fleet.engine("b"), id);
-        fleet.context.run(List.of(new ExpelManager(Fleet.node("a"), id), new IdentifyNode(Fleet.node("b"))));
+        fleet.context.run(List.of(new ExpelNode(Fleet.node("a"), id), new IdentifyNode(Fleet.node("b"))));
         Command copy = SwarmDirectory.copy(DATA_ROOT, "rejoin-" + id);
         fleet.engine("a").answers(copy, SUCCESS);
 

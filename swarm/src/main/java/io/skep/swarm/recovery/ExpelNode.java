@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param address the manager's node
  * @param survivorId the node ID of the remaining manager, which a restored host takes from the host that was backed up
  */
-public record ExpelManager(Address address, String survivorId) implements Step {
+public record ExpelNode(Address address, String survivorId) implements Step {
 
     @Override
     public Address target() {
