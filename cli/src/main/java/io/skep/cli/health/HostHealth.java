@@ -1,4 +1,5 @@
 package io.skep.cli.health;
+import java.util.regex.Pattern;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -42,7 +43,8 @@ public record HostHealth(
                     Verdict verdict = judge(
                             inputs, host, node.filter(_ -> inputs.swarmError().isEmpty()));
                     String name = inputs.storedOutput(host, "name").orElse(host.label());
-                    return new HostHealth(host, name, verdict.condition(), verdict.detail(), node);
+                    String detail = verdict.detail().replaceFirst("^" + Pattern.quote(name + ": "), "");
+return new HostHealth(host, name, verdict.condition(), detail, node);
                 })
                 .toList();
     }
