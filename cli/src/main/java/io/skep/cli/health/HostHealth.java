@@ -1,5 +1,4 @@
 package io.skep.cli.health;
-import java.util.regex.Pattern;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +44,7 @@ public record HostHealth(
                             inputs, host, node.filter(_ -> inputs.swarmError().isEmpty()));
                     String name = inputs.storedOutput(host, "name").orElse(host.label());
                     String detail = verdict.detail().replaceFirst("^" + Pattern.quote(name + ": "), "");
-return new HostHealth(host, name, verdict.condition(), detail, node);
+                    return new HostHealth(host, name, verdict.condition(), detail, node);
                 })
                 .toList();
     }

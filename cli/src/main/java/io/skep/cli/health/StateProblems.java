@@ -65,12 +65,17 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                                 "Make sure that it has ended.",
                                 List.of(NextStep.skep("force-unlock", operation.lockId())))));
             case DEAD ->
-                Optional.of(Problem.warning(
-                                "lock",
-                                Subject.TOPOLOGY,
-                                "The last " + operation.name() + " was killed", detail,
-// An apply would undo what another operation, such as a destroy, had done.
-operation.name().equals("apply") ? remedies.apply() : manual("Run it again to finish it, or run `skep plan` to see what an apply would change.")))
+                Optional.of(
+                                Problem.warning(
+                                        "lock",
+                                        Subject.TOPOLOGY,
+                                        "The last " + operation.name() + " was killed",
+                                        detail,
+                                        // An apply would undo what another operation, such as a destroy, had done.
+                                        operation.name().equals("apply")
+                                                ? remedies.apply()
+                                                : manual(
+                                                        "Run it again to finish it, or run `skep plan` to see what an apply would change.")))
                         .filter(_ -> operation.changing());
         };
     }

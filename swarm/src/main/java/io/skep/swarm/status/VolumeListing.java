@@ -9,6 +9,7 @@ import io.skep.swarm.manager.HostEngines;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
  * @param unread the hosts whose volumes are unknown
  */
 public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
+    public static final VolumeListing NONE = new VolumeListing(List.of(), List.of());
 
     /**
      * A named volume.
@@ -40,6 +42,19 @@ public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
                         .distinct()
                         .toList(),
                 listings.stream().flatMap(listing -> listing.unread.stream()).toList());
+    }
+
+    /** Adds what an earlier listing knew of the unread hosts, whose data matters most while they are down. */
+    public VolumeListing completedBy(VolumeListing earlier) {
+        return new VolumeListing(
+                Stream.concat(
+                                volumes.stream(),
+                                earlier.volumes.stream()
+                                        .filter(volume -> volume.host()
+                                                .filter(unread::contains)
+                                                .isPresent()))
+                        .toList(),
+                unread);
     }
 
     private static VolumeListing read(ReadContext context, Address host) throws InterruptedException {

@@ -112,7 +112,7 @@ public record FleetPage(
                 .flatMap(stored -> stored.loaded().topology())
                 .map(Topology::resources)
                 .orElseGet(TreeMap::new);
-        VolumeListing volumes = readings.volumes().value().orElse(new VolumeListing(List.of(), List.of()));
+        VolumeListing volumes = readings.volumes().value().orElse(VolumeListing.NONE);
         Polling slow = readings.isChanging() ? Polling.PAUSED : Polling.ON;
         return new FleetPage(
                 health.inputs().state().topology(),

@@ -109,7 +109,8 @@ public final class FleetWatcher implements AutoCloseable {
         readings.hosts()
                 .value()
                 .ifPresent(cluster -> volumes.poll(
-                        () -> VolumeListing.read(readContext(stored), cluster::isEngineUp),
+                        () -> VolumeListing.read(readContext(stored), cluster::isEngineUp)
+                                .completedBy(readings.volumes().value().orElse(VolumeListing.NONE)),
                         readings.hosts().at(),
                         intervals.live()));
         if (readings.doctorEnabled() && readings.hosts().isKnown()) {

@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.status.ServiceDetails;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.status.VolumeListing;
 import io.skep.swarm.status.VolumeListing.ListedVolume;
 import io.skep.swarm.task.TaskInfo;
 import java.util.List;
@@ -54,6 +55,18 @@ class VolumeRowTest {
                         "disk cluster [host.b] [db] in use",
                         "slot-1 local [host.b] [db] in use",
                         "spare external [host.b] [] no service");
+    }
+
+    @Test
+    void a_host_that_cannot_be_read_keeps_its_last_volumes() {
+        ListedVolume kept = new ListedVolume("data", "local", A, "", false);
+        VolumeListing earlier =
+                new VolumeListing(List.of(kept, new ListedVolume("removed", "local", B, "", false)), List.of());
+
+        assertThat(new VolumeListing(List.of(), A.stream().toList())
+                        .completedBy(earlier)
+                        .volumes())
+                .containsExactly(kept);
     }
 
     private static Value mount(String type, String source) {

@@ -50,7 +50,7 @@ export function volumesView(page) {
     card(
       page,
       { title: "All volumes", source: "volumes" },
-      unknown.length > 0 && element("p.banner.warning", {}, `The volumes of ${unknown.join(", ")} could not be read.`),
+      unknown.length > 0 && element("p.banner.warning", {}, `The volumes of ${unknown.join(", ")} could not be read. Those below are from an earlier reading, if any.`),
       volumeTable(page, page.fleet.volumes) || empty(page, "volumes", "No volumes."),
     ),
   ];
