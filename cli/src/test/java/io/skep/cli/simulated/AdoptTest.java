@@ -175,7 +175,7 @@ class AdoptTest {
     void a_stack_is_handed_to_its_compose_file_without_a_change() throws Exception {
         Files.writeString(
                 directory.resolve("compose.yaml"),
-                "services:\n  db:\n    image: db:1\n    deploy:\n      update_config: { delay: 1s }\n");
+                "services:\n  db:\n    image: db:1\n    healthcheck: { test: [CMD, \"true\"], interval: 90s }\n    deploy:\n      update_config: { delay: 1s }\n");
         String stack = "stack \"app\" { compose = \"compose.yaml\" }\n";
         runSuccessfully("adopt");
         Files.writeString(directory.resolve("stack.hcl"), stack);

@@ -40,6 +40,10 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
             "mount.bind.propagation", Values.text("rprivate"),
             "isolation", Values.text("default")));
 
+    /** Keeps a health check's leading CMD, as a Compose file does, so that handing a stack to its file changes nothing. */
+    private static final Entries COMPOSE_SPELLING =
+            Entries.NONE.with("health", Entries.NONE.with("command", Values.texts(List.of("CMD"))));
+
     private static final Set<String> ENGINE_MANAGED_FIELDS =
             Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
 
@@ -52,7 +56,7 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
     public AdoptedResource convert(ObjectNode service) {
         Address address =
                 Address.of("service", service.path("Spec").path("Name").asString(""));
-        Entries observed = keepUntaggedDigest(service, observe(service, Entries.NONE));
+        Entries observed = keepUntaggedDigest(service, observe(service, COMPOSE_SPELLING));
         Entries body = NON_DEFAULTS.filter(ServiceSchema.SCHEMA, observed).with("wait", Value.NOTHING);
         Map<String, String> networkIds = new TreeMap<>();
         NetworkMapper.ids(service).forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
