@@ -68,7 +68,7 @@ class CanarySecretTest {
         runReports(0);
 
         assertThat(outputs)
-                .contains("skep_swarm_up", "No problems found.", "\"action\":\"replace\",\"address\":\"secret.db\"");
+                .contains("skep_swarm_up", "\"check\":\"quorum\"", "\"action\":\"replace\",\"address\":\"secret.db\"");
         assertNoCanary();
     }
 
