@@ -68,7 +68,7 @@ final class AdvisedUser {
             achieve(List.of("apply"));
         }
         if (!run(List.of("plan", "-detailed-exitcode"))) {
-            throw new Violated("the plan after a successful apply is not empty");
+            throw new Violated("the plan after a successful apply is not empty:\n" + skep.with(environment).type("plan").out());
         }
     }
 
@@ -155,7 +155,7 @@ final class AdvisedUser {
         commandCount++;
         List<String> arguments = new ArrayList<>(command);
         arguments.addAll(List.of("-json", "-parallelism=1"));
-        if (command.getFirst().equals("apply") || command.contains("-disaster")) {
+        if (List.of("apply", "destroy").contains(command.getFirst()) || command.contains("-disaster")) {
             arguments.add("-auto-approve");
         }
         Left result = skep.with(environment).type(arguments.toArray(String[]::new));

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  * <li>{@code follow SHAPE}: apply, and follow the advice until the cluster has converged.
- * <li>{@code backup HOST}, {@code restore HOST}: follow the guide, and the advice.
+ * <li>{@code backup HOST}, {@code restore HOST}, {@code destroy}: follow the guide, and the advice.
  * <li>{@code lose}, {@code isolate}, {@code move}, {@code break} or {@code restart}, with hosts: destroy them,
  *     disconnect them until the user brings them back, change their addresses, break their Raft logs, or cut their power.
  * </ul>
@@ -75,6 +75,7 @@ public final class DisasterRun implements AutoCloseable {
             case "follow" -> converge(TopologyShape.parse(operation.argument()));
             case "backup" -> user.backUp(operation.argument());
             case "restore" -> restore(operation.argument());
+case "destroy" -> destroy();
             default -> strike(operation.verb(), operation.argument());
         }
     }
@@ -105,12 +106,22 @@ public final class DisasterRun implements AutoCloseable {
 
     private void restore(String host) throws AdviceWorks.Violated {
         if (user.hasBackup()) {
-            user.achieve(List.of("apply", "-target=engine.*"));
+            if (!world.has(host)) {
+user.achieve(List.of("apply", "-target=engine." + host));
+}
             user.achieve(user.restoreCommand(host));
         }
     }
 
-    private void strike(String verb, String hosts) throws InterruptedException {
+    private void destroy() throws AdviceWorks.Violated {
+invariant.allowErasure();
+user.achieve(List.of("destroy"));
+if (!world.names().isEmpty()) {
+throw new AdviceWorks.Violated("destroy left " + world.names());
+}
+}
+
+private void strike(String verb, String hosts) throws InterruptedException {
         for (String host : Stream.of(hosts.split(" ", -1)).filter(world::has).toList()) {
             switch (verb) {
                 case "lose" -> world.vanish(host);

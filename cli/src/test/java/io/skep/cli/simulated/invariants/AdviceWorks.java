@@ -25,6 +25,7 @@ public final class AdviceWorks {
     private final SimulatedWorld world;
     private Set<String> swarmsOnDisk = Set.of();
     private boolean secretMustSurvive;
+private boolean erasureAllowed;
 
     /** A violation of the guarantee. */
     public static final class Violated extends Exception {
@@ -70,11 +71,16 @@ public final class AdviceWorks {
         secretMustSurvive = true;
     }
 
-    /** Checks that a command or another step left a Raft log of every swarm that had one. */
+    /** Notes that the user wants everything destroyed. */
+public void allowErasure() {
+erasureAllowed = true;
+}
+
+/** Checks that a command or another step left a Raft log of every swarm that had one. */
     public void checkNothingErased() throws Violated {
         Set<String> before = swarmsOnDisk;
         swarmsOnDisk = swarmsOnDisk();
-        if (!swarmsOnDisk.containsAll(before)) {
+        if (!erasureAllowed && !swarmsOnDisk.containsAll(before)) {
             throw new Violated("the only copy of a swarm was erased: " + before + " became " + swarmsOnDisk);
         }
     }
