@@ -38,21 +38,23 @@ final class DisasterScenarios {
                 operations.add(event("backup", pick(random, managers, 1)));
             }
             List<Operation> disaster = disaster(kind, random, managers, hosts);
-operations.addAll(disaster);
-if (kind == 2 && !autolock) {
-// A backup cannot be restored on a host that is out of reach.
-List<String> targets = disaster.getFirst().verb().equals("isolate") ? hosts.subList(managerCount, hosts.size()) : hosts;
-operations.add(new Operation("restore", pick(random, targets, 1), 0, faults(random)));
-}
-if (round == 1 && random.nextInt(8) == 0) {
-operations.add(new Operation("destroy", "", 0, faults(random)));
-break;
-}
-if (random.nextInt(4) == 0) {
-shape.settings().put(random.nextBoolean() ? "version" : "size", "29.0");
-}
-operations.add(new Operation("follow", shape.toString().strip(), 0, faults(random)));
-kind = random.nextInt(KINDS);
+            operations.addAll(disaster);
+            if (kind == 2 && !autolock) {
+                // A backup cannot be restored on a host that is out of reach.
+                List<String> targets = disaster.getFirst().verb().equals("isolate")
+                        ? hosts.subList(managerCount, hosts.size())
+                        : hosts;
+                operations.add(new Operation("restore", pick(random, targets, 1), 0, faults(random)));
+            }
+            if (round == 1 && random.nextInt(8) == 0) {
+                operations.add(new Operation("destroy", "", 0, faults(random)));
+                break;
+            }
+            if (random.nextInt(4) == 0) {
+                shape.settings().put(random.nextBoolean() ? "version" : "size", "29.0");
+            }
+            operations.add(new Operation("follow", shape.toString().strip(), 0, faults(random)));
+            kind = random.nextInt(KINDS);
         }
         return new Scenario(operations);
     }
@@ -63,23 +65,23 @@ kind = random.nextInt(KINDS);
         return switch (kind) {
             case 0 -> List.of(event("lose", pick(random, managers, quorum)));
             case 1 -> List.of(event("isolate", pick(random, managers, quorum)));
-            case 2 -> List.of(hosts.size() > managers.size() && random.nextInt(3) == 0
-? event("isolate", String.join(" ", managers))
-: event("lose", String.join(" ", random.nextBoolean() ? managers : hosts)));
+            case 2 ->
+                List.of(
+                        hosts.size() > managers.size() && random.nextInt(3) == 0
+                                ? event("isolate", String.join(" ", managers))
+                                : event("lose", String.join(" ", random.nextBoolean() ? managers : hosts)));
             case 3 -> List.of(event("move", some(random, random.nextBoolean() ? managers : hosts)));
             case 4 -> List.of(event("break", some(random, managers)));
             case 5 -> List.of(event("restart", String.join(" ", hosts)));
-            default ->
-                List.of(
-                        mishap(random, hosts), mishap(random, hosts));
+            default -> List.of(mishap(random, hosts), mishap(random, hosts));
         };
     }
 
     private static Operation mishap(SplittableRandom random, List<String> hosts) {
-return event(pick(random, List.of("lose", "isolate", "move", "break", "restart"), 1), some(random, hosts));
-}
+        return event(pick(random, List.of("lose", "isolate", "move", "break", "restart"), 1), some(random, hosts));
+    }
 
-private static String faults(SplittableRandom random) {
+    private static String faults(SplittableRandom random) {
         return random.nextBoolean() ? "fail=0.1,lose=0.003,seed=" + random.nextInt(1_000_000) : "";
     }
 

@@ -13,7 +13,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -68,7 +70,8 @@ final class AdvisedUser {
             achieve(List.of("apply"));
         }
         if (!run(List.of("plan", "-detailed-exitcode"))) {
-            throw new Violated("the plan after a successful apply is not empty:\n" + skep.with(environment).type("plan").out());
+            throw new Violated("the plan after a successful apply is not empty:\n"
+                    + skep.with(environment).type("plan").out());
         }
     }
 
@@ -115,7 +118,7 @@ final class AdvisedUser {
         Matcher restore = RESTORE_HOST.matcher(instruction);
         if (instruction.endsWith("un the command again.")) {
             return Optional.of(failedCommand);
-        } else if (instruction.startsWith("Set " + Autolock.KEY_VARIABLE)) {
+        } else if (instruction.toLowerCase(Locale.ROOT).contains("set skep_unlock_key to")) {
             environment.put(Autolock.KEY_VARIABLE, savedKey);
         } else if (instruction.startsWith("Set autolock = false")) {
             disableAutolock.run();
@@ -134,7 +137,8 @@ final class AdvisedUser {
                 world.mend();
                 steps.clear();
             }
-        } else if (!instruction.contains("Continue only") && !instruction.contains("must stay a worker")) {
+        } else if (Stream.of("Continue only", "Otherwise, continue", "must stay a worker")
+                .noneMatch(instruction::contains)) {
             throw new Violated("the user cannot follow: " + instruction);
         }
         return Optional.empty();
@@ -143,6 +147,8 @@ final class AdvisedUser {
     private void runOnHost(String host, String command) throws Violated {
         if (command.contains("mv /var/lib/docker/swarm /var/lib/docker/swarm-before-")) {
             world.engine(host).directory().setAside();
+        } else if (command.startsWith("docker swarm unlock-key")) {
+            savedKey = Objects.requireNonNull(world.engine(host).swarm()).unlockKey();
         } else if (command.startsWith("docker swarm leave")) {
             world.engine(host).member().setMembership("inactive", "", null);
         } else {

@@ -75,7 +75,7 @@ public final class DisasterRun implements AutoCloseable {
             case "follow" -> converge(TopologyShape.parse(operation.argument()));
             case "backup" -> user.backUp(operation.argument());
             case "restore" -> restore(operation.argument());
-case "destroy" -> destroy();
+            case "destroy" -> destroy();
             default -> strike(operation.verb(), operation.argument());
         }
     }
@@ -107,21 +107,21 @@ case "destroy" -> destroy();
     private void restore(String host) throws AdviceWorks.Violated {
         if (user.hasBackup()) {
             if (!world.has(host)) {
-user.achieve(List.of("apply", "-target=engine." + host));
-}
+                user.achieve(List.of("apply", "-target=engine." + host));
+            }
             user.achieve(user.restoreCommand(host));
         }
     }
 
     private void destroy() throws AdviceWorks.Violated {
-invariant.allowErasure();
-user.achieve(List.of("destroy"));
-if (!world.names().isEmpty()) {
-throw new AdviceWorks.Violated("destroy left " + world.names());
-}
-}
+        invariant.allowErasure();
+        user.achieve(List.of("destroy"));
+        if (!world.names().isEmpty()) {
+            throw new AdviceWorks.Violated("destroy left " + world.names());
+        }
+    }
 
-private void strike(String verb, String hosts) throws InterruptedException {
+    private void strike(String verb, String hosts) throws InterruptedException {
         for (String host : Stream.of(hosts.split(" ", -1)).filter(world::has).toList()) {
             switch (verb) {
                 case "lose" -> world.vanish(host);

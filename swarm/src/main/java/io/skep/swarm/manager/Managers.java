@@ -250,10 +250,16 @@ public final class Managers {
      */
     public static <T> T execute(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
-        return context.poll(
-                ELECTION_TIMEOUT,
-                "no swarm manager completed the request",
-                () -> Optional.of(executeOnce(context, operation)));
+        try {
+            return context.poll(
+                    ELECTION_TIMEOUT,
+                    "no swarm manager completed the request",
+                    () -> Optional.of(executeOnce(context, operation)));
+        } catch (RemoteException failure) {
+            throw failure.retryable() && find(context) instanceof SearchResult.Unavailable unavailable
+                    ? failure.advising(unavailable.nextSteps())
+                    : failure;
+        }
     }
 
     /** Runs an operation through the first manager that can complete it, trying each manager at most once. */

@@ -139,7 +139,11 @@ public final class SwarmPreflight {
                 .allMatch(host -> context.observed(host) instanceof Observed.Absent
                         || (stopped.contains(host) && change(host) instanceof Change.Delete));
         boolean mayRecover = !steps(UnlockNode.class).isEmpty()
-                || (unavailable.leaderless().isPresent() && stopped.isEmpty())
+                || (unavailable
+                                .leaderless()
+                                .filter(swarm -> !swarm.hasLostQuorum())
+                                .isPresent()
+                        && stopped.isEmpty())
                 || changes.values().stream()
                         .anyMatch(change ->
                                 HOST_LEVEL_KINDS.contains(change.address().kind())

@@ -44,9 +44,15 @@ public final class RequireManagerUnlock implements OrderRule {
                                 "This plan restarts the engine on " + node.label()
                                         + " with autolock enabled. It cannot unlock the manager"
                                         + " afterward, because the node is excluded from the plan or could not be refreshed.")
-                        .with(NextStep.manual(
-                                "Make the node reachable. If you use -target, add -target='" + node + "'.")))
+                        .with(nextSteps(context, node)))
                 .toList();
+    }
+
+    private static List<NextStep> nextSteps(PlanContext context, Address node) {
+        return context.observed(node) instanceof Observed.Unreachable unreachable
+                        && !unreachable.nextSteps().isEmpty()
+                ? unreachable.nextSteps()
+                : List.of(NextStep.manual("Make the node reachable. If you use -target, add -target='" + node + "'."));
     }
 
     private static boolean restarts(StepGraph graph, PlanContext context, Address node) {

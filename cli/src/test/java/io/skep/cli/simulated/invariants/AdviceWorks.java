@@ -25,7 +25,7 @@ public final class AdviceWorks {
     private final SimulatedWorld world;
     private Set<String> swarmsOnDisk = Set.of();
     private boolean secretMustSurvive;
-private boolean erasureAllowed;
+    private boolean erasureAllowed;
 
     /** A violation of the guarantee. */
     public static final class Violated extends Exception {
@@ -72,11 +72,11 @@ private boolean erasureAllowed;
     }
 
     /** Notes that the user wants everything destroyed. */
-public void allowErasure() {
-erasureAllowed = true;
-}
+    public void allowErasure() {
+        erasureAllowed = true;
+    }
 
-/** Checks that a command or another step left a Raft log of every swarm that had one. */
+    /** Checks that a command or another step left a Raft log of every swarm that had one. */
     public void checkNothingErased() throws Violated {
         Set<String> before = swarmsOnDisk;
         swarmsOnDisk = swarmsOnDisk();
