@@ -47,7 +47,7 @@ final class PlacementScenarios {
         for (int remaining = 2 + random.nextInt(3); remaining > 0; remaining--) {
             shape = changed(shape, 1 + random.nextInt(2), remaining == 1 || random.nextInt(4) > 0);
             TopologyShape applied = remaining > 1 && random.nextInt(3) == 0 ? targeted(shape) : shape;
-            int kill = random.nextInt(5) == 0 ? -1 - random.nextInt(12) : 0;
+            int kill = random.nextInt(4) > 0 ? 0 : random.nextBoolean() ? -1 - random.nextInt(12) : 30 + random.nextInt(120);
             operations.add(new Operation("apply", Operation.apply(applied).argument(), kill, ""));
         }
         return new Scenario(operations);
@@ -83,7 +83,7 @@ final class PlacementScenarios {
     private TopologyShape withRandomChange(TopologyShape shape) {
         String host = pick(List.copyOf(shape.hosts().keySet()));
         String service = pick(SERVICES);
-        return switch (random.nextInt(19)) {
+        return switch (random.nextInt(22)) {
             case 0, 1 -> shape.with("tier-" + host, pick(List.of("", "a", "b")));
             case 2 -> shape.with("tier-" + host, "").with("tier-" + pick(WORKERS), "a");
             case 3 -> shape.with("disk-" + host, "").with("disk-" + pick(WORKERS), "ssd");
@@ -103,7 +103,10 @@ final class PlacementScenarios {
             case 15 -> shape.with("memory-" + service, pick(List.of("", "1g", "2g")));
             case 16 -> shape.with("max-" + service, pick(List.of("", "1")));
             case 17 -> shape.with("mtu", pick(List.of("1400", "1450")));
-            default -> shape.with("version", pick(List.of("27.5", "28.5")));
+            case 18 -> shape.with("page", pick(List.of("", "1", "2")));
+case 19 -> shape.with("image-worker", pick(List.of("debian-12", "debian-13")));
+case 20 -> shape.with("subnet", pick(List.of("10.9.0.0/24", "10.9.1.0/24")));
+default -> shape.with("version", pick(List.of("27.5", "28.5")));
         };
     }
 
