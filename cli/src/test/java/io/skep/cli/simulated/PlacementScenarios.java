@@ -104,7 +104,7 @@ final class PlacementScenarios {
             case 16 -> shape.with("max-" + service, pick(List.of("", "1")));
             case 17 -> shape.with("mtu", pick(List.of("1400", "1450")));
             case 18 -> shape.with("page", pick(List.of("", "1", "2")));
-case 19 -> shape.with("image-worker", pick(List.of("debian-12", "debian-13")));
+case 19 -> shape.with("image-" + pick(WORKERS), pick(List.of("debian-12", "debian-13")));
 case 20 -> shape.with("subnet", pick(List.of("10.9.0.0/24", "10.9.1.0/24")));
 default -> shape.with("version", pick(List.of("27.5", "28.5")));
         };

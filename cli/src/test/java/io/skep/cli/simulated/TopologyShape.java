@@ -91,7 +91,12 @@ public record TopologyShape(
         return settings.getOrDefault(name, "");
     }
 
-    /** Returns the options that the settings {@code target} and {@code destroy} stand for. */
+    /** Returns the key of the setting that has a host's image: its own if there is one, or else its role's. */
+public String imageKey(String host) {
+return "image-" + (settings.containsKey("image-" + host) ? host : hosts.get(host));
+}
+
+/** Returns the options that the settings {@code target} and {@code destroy} stand for. */
     public PlanOptions planOptions() {
         return new PlanOptions(
                 settings.containsKey("target") ? List.of(setting("target")) : List.of(),
@@ -142,7 +147,7 @@ public record TopologyShape(
         }
         hosts.forEach((name, role) -> {
             text.append("host \"%s\" {\n  driver \"simulated\" {%s}\n"
-                    .formatted(name, renderSetting("image", "image-" + role)));
+                    .formatted(name, renderSetting("image", imageKey(name))));
             if (!role.equals("bare")) {
                 text.append("  engine { profile = engine.all %s}\n"
                         .formatted(render(" labels = { disk = \"%s\" } ", "disk-" + name)));

@@ -33,7 +33,7 @@ public final class NoUnintendedDestroy implements Invariant {
     private static boolean hasImageChanged(SimulationHarness.RunResult result, Change.Replace replacement) {
         TopologyShape shape = result.shape().orElseThrow();
         String desiredImage = shape.settings()
-                .get("image-" + shape.hosts().get(replacement.address().label()));
+                .get(shape.imageKey(replacement.address().label()));
         return desiredImage != null
                 && !Values.textOf(Values.entriesOf(replacement.before(), "settings"), "image")
                         .equals(Optional.of(desiredImage));
