@@ -21,7 +21,7 @@ final class PlacementScenarios {
             "node.labels.tier==a",
             "node.labels.tier==a",
             "node.labels.tier!=a",
-            "engine.labels.disk==ssd",
+            "engine.labels.disk==ssd", "engine.labels.disk==ssd",
             "node.role==worker",
             "node.role==manager",
             "node.hostname==delta",
@@ -42,7 +42,7 @@ final class PlacementScenarios {
     private Scenario scenario() {
         TopologyShape shape = TopologyShape.parse("alpha=manager delta=worker echo=worker +db=1 +web=2"
                 + " :version=27.5 :volume-db=data :tier-delta=a :disk-echo=ssd");
-        shape = changed(shape.with("where-db", pick(CONSTRAINTS)), 4, true);
+        shape = changed(shape.with("where-db", pick(CONSTRAINTS)).with("where-web", pick(CONSTRAINTS)), 4, true);
         List<Operation> operations = new ArrayList<>(List.of(Operation.apply(shape)));
         for (int remaining = 2 + random.nextInt(3); remaining > 0; remaining--) {
             shape = changed(shape, 1 + random.nextInt(2), remaining == 1 || random.nextInt(4) > 0);
@@ -83,10 +83,10 @@ final class PlacementScenarios {
     private TopologyShape withRandomChange(TopologyShape shape) {
         String host = pick(List.copyOf(shape.hosts().keySet()));
         String service = pick(SERVICES);
-        return switch (random.nextInt(22)) {
+        return switch (random.nextInt(27)) {
             case 0, 1 -> shape.with("tier-" + host, pick(List.of("", "a", "b")));
-            case 2 -> shape.with("tier-" + host, "").with("tier-" + pick(WORKERS), "a");
-            case 3 -> shape.with("disk-" + host, "").with("disk-" + pick(WORKERS), "ssd");
+            case 2, 22, 23, 24 -> withLabelMoved(shape, "tier", "a");
+            case 3, 25, 26 -> withLabelMoved(shape, "disk", "ssd");
             case 4, 5 -> shape.with("availability-" + host, pick(List.of("", "", "pause", "drain")));
             case 6 ->
                 withHosts(
@@ -110,7 +110,16 @@ default -> shape.with("version", pick(List.of("27.5", "28.5")));
         };
     }
 
-    /** Sets the roles of hosts. An empty role removes the host. */
+    /** Takes a label from the hosts that have it, and gives it to one host. */
+private TopologyShape withLabelMoved(TopologyShape shape, String label, String value) {
+TopologyShape next = shape;
+for (String host : shape.hosts().keySet()) {
+next = next.with(label + "-" + host, "");
+}
+return next.with(label + "-" + pick(List.copyOf(shape.hosts().keySet())), value);
+}
+
+/** Sets the roles of hosts. An empty role removes the host. */
     private static TopologyShape withHosts(TopologyShape shape, Map<String, String> roles) {
         TreeMap<String, String> hosts = new TreeMap<>(shape.hosts());
         hosts.putAll(roles);
