@@ -83,7 +83,7 @@ final class PlacementScenarios {
     private TopologyShape withRandomChange(TopologyShape shape) {
         String host = pick(List.copyOf(shape.hosts().keySet()));
         String service = pick(SERVICES);
-        return switch (random.nextInt(27)) {
+        return switch (random.nextInt(29)) {
             case 0, 1 -> shape.with("tier-" + host, pick(List.of("", "a", "b")));
             case 2, 22, 23, 24 -> withLabelMoved(shape, "tier", "a");
             case 3, 25, 26 -> withLabelMoved(shape, "disk", "ssd");
@@ -106,6 +106,7 @@ final class PlacementScenarios {
             case 18 -> shape.with("page", pick(List.of("", "1", "2")));
 case 19 -> shape.with("image-" + pick(WORKERS), pick(List.of("debian-12", "debian-13")));
 case 20 -> shape.with("subnet", pick(List.of("10.9.0.0/24", "10.9.1.0/24")));
+case 27, 28 -> shape.with("engine_mtu", pick(List.of("1300", "1400")));
 default -> shape.with("version", pick(List.of("27.5", "28.5")));
         };
     }

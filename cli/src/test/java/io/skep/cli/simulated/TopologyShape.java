@@ -141,7 +141,7 @@ return "image-" + (settings.containsKey("image-" + host) ? host : hosts.get(host
                 .formatted(
                         settings.getOrDefault("version", "28.5"),
                         settings.getOrDefault("size", "none"),
-                        authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n"));
+                        render("  options = { mtu = %s }\n", "engine_mtu") + (authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n")));
         if (!authority.isEmpty()) {
             text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n}\n".formatted(authority));
         }

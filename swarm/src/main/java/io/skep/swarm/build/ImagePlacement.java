@@ -2,20 +2,23 @@ package io.skep.swarm.build;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.service.placement.Constraint;
+import io.skep.swarm.service.placement.NodeAttributes;
+import io.skep.swarm.service.placement.Placement;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides from the topology alone which nodes may run each built image. A node goes without an image only if the
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
 public final class ImagePlacement {
     private final SortedMap<Address, Resource> resources;
     private final List<Address> nodes;
+private final Map<Address, ObjectNode> documents = new HashMap<>();
 
     private ImagePlacement(SortedMap<Address, Resource> resources) {
         this.resources = resources;
@@ -113,7 +117,7 @@ public final class ImagePlacement {
     }
 
     private static Stream<Constraint> constraints(Entries service) {
-        return Values.textsOf(service, "constraints").stream().flatMap(text -> Constraint.parse(text).stream());
+        return Placement.of(service).constraints().stream();
     }
 
     private boolean mayRun(Address node, Entries service) {
@@ -121,35 +125,13 @@ public final class ImagePlacement {
     }
 
     private boolean excludes(Constraint constraint, Address node) {
-        Value value = declaredValue(node, constraint.key());
-        if (matches(value, constraint)) {
-            return !constraint.mustEqual();
-        }
         // If no node is declared to match, the label or the host name comes from outside the topology.
-        return constraint.mustEqual()
-                && !OpaqueValues.containsUnknown(value)
-                && nodes.stream().anyMatch(other -> matches(declaredValue(other, constraint.key()), constraint));
+        return !constraint.mayMatch(document(node))
+                && (!constraint.mustEqual() || nodes.stream().map(this::document).anyMatch(constraint::mustMatch));
     }
 
-    private static boolean matches(Value value, Constraint constraint) {
-        return Values.revealed(value) instanceof Value.Text(String text)
-                && text.equalsIgnoreCase(constraint.expected());
-    }
-
-    private Value declaredValue(Address node, String key) {
-        for (String kind : List.of("node", "engine")) {
-            if (key.startsWith(kind + ".labels.")) {
-                Value labels = Values.revealed(spec(node.as(kind)).get("labels"));
-                return labels instanceof Entries entries
-                        ? entries.get(key.substring((kind + ".labels.").length()))
-                        : labels;
-            }
-        }
-        return switch (key.toLowerCase(Locale.ROOT)) {
-            case "node.role" -> spec(node).get("role");
-            case "node.hostname" -> spec(node.as("host")).get("name");
-            default -> Value.NOTHING;
-        };
+    private ObjectNode document(Address node) {
+        return documents.computeIfAbsent(node, _ -> NodeAttributes.declared(spec(node.as("host")), spec(node.as("engine")), spec(node)));
     }
 
     private Entries spec(Address address) {

@@ -5,14 +5,13 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.node.OnlyManagerAddress;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -120,7 +117,7 @@ public record PlannedNode(
                 .orElse(address.label());
         node.putObject("Description").put("Hostname", name);
         valuesBefore(context, address.as("engine"))
-                .ifPresent(engine -> putLabels(node.withObject("/Description/Engine"), engine, List.of()));
+                .ifPresent(engine -> NodeAttributes.putLabels(node.withObject("/Description/Engine"), engine, List.of()));
         return node;
     }
 
@@ -131,7 +128,7 @@ public record PlannedNode(
                 .ifPresent(ip -> node.putObject("Status").put("Addr", ip));
         Values.textOf(outputs, "hostname")
                 .ifPresent(name -> node.withObject("/Description").put("Hostname", name));
-        putSpec(node, values, List.of());
+        NodeAttributes.putSpec(node, values, List.of());
         return node;
     }
 
@@ -141,15 +138,8 @@ public record PlannedNode(
         if (Values.boolOf(desired, NodeDocument.EXCLUSIVE).orElse(false)) {
             node.withObject("/Spec").remove("Labels");
         }
-        putSpec(node, desired, differences);
+        NodeAttributes.putSpec(node, desired, differences);
         return withEngineLabels(context, address, node);
-    }
-
-    private static void putSpec(ObjectNode node, Entries values, List<Difference> differences) {
-        ObjectNode spec = node.withObject("/Spec");
-        spec.set("Role", textOrUnknown(values, "role"));
-        spec.set("Availability", textOrUnknown(values, "availability"));
-        putLabels(spec, values, differences);
     }
 
     private static ObjectNode withEngineLabels(PlanContext context, Address address, ObjectNode node) {
@@ -157,33 +147,15 @@ public record PlannedNode(
         switch (context.change(address.as("engine"))) {
             // An interrupted update may have removed labels from the file that the engine has yet to read.
             case Change.Update update ->
-                putLabels(
+                NodeAttributes.putLabels(
                         context.isPending(update.address()) ? engine.removeAll() : engine,
                         update.after(),
                         update.differences());
-            case Change.Replace replace -> putLabels(engine.removeAll(), replace.after(), List.of());
-            case Change.Create create -> putLabels(engine.removeAll(), create.after(), List.of());
+            case Change.Replace replace -> NodeAttributes.putLabels(engine.removeAll(), replace.after(), List.of());
+            case Change.Create create -> NodeAttributes.putLabels(engine.removeAll(), create.after(), List.of());
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> {}
         }
         return node;
-    }
-
-    /** Sets and removes labels as the steps do, which keep those that the topology has never set. */
-    private static void putLabels(ObjectNode owner, Entries values, List<Difference> differences) {
-        if (OpaqueValues.isUnknown(Values.revealed(values.get("labels")))) {
-            owner.putNull("Labels");
-            return;
-        }
-        ObjectNode labels = owner.path("Labels") instanceof ObjectNode existing ? existing : owner.putObject("Labels");
-        OwnerLabels.remove(labels, OwnerLabels.removedLabels(differences));
-        Entries desired = Values.entriesOf(values, "labels");
-        desired.entries().keySet().forEach(key -> labels.set(key, textOrUnknown(desired, key)));
-    }
-
-    private static JsonNode textOrUnknown(Entries values, String key) {
-        return Values.textOf(values, key)
-                .<JsonNode>map(JsonNodeFactory.instance::stringNode)
-                .orElse(NullNode.getInstance());
     }
 
     private static boolean mayBeDrained(JsonNode node) {

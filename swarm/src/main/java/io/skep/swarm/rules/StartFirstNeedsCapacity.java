@@ -5,7 +5,6 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.impact.PlannedSwarm;
@@ -13,10 +12,10 @@ import io.skep.swarm.impact.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.TaskClaim;
 import io.skep.swarm.service.spec.ModeMapper;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Warns about a start-first update that cannot start because every eligible node already runs the maximum number of the
@@ -25,13 +24,15 @@ import java.util.Set;
 public final class StartFirstNeedsCapacity implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        List<Diagnostic> warnings = new ArrayList<>();
-        for (Address service : context.desiredAddresses("service")) {
-            if (context.change(service) instanceof Change.Update update && replacesTasksStartFirst(update)) {
-                warning(context, update).ifPresent(warnings::add);
-            }
+        List<Change.Update> updates = context.desiredAddresses("service").stream()
+                .flatMap(service -> context.change(service) instanceof Change.Update update ? Stream.of(update) : Stream.empty())
+                .filter(StartFirstNeedsCapacity::replacesTasksStartFirst)
+                .toList();
+        if (updates.isEmpty()) {
+            return List.of();
         }
-        return warnings;
+        PlannedSwarm swarm = new PlannedSwarm(context);
+        return updates.stream().flatMap(update -> warning(context, swarm, update).stream()).toList();
     }
 
     private static boolean replacesTasksStartFirst(Change.Update update) {
@@ -41,9 +42,8 @@ public final class StartFirstNeedsCapacity implements OrderRule {
                 && ServiceUpdate.replacesTasks(update);
     }
 
-    private static Optional<Diagnostic> warning(PlanContext context, Change.Update update) {
-        Entries spec = update.after();
-        PlannedSwarm swarm = new PlannedSwarm(context);
+    private static Optional<Diagnostic> warning(PlanContext context, PlannedSwarm swarm, Change.Update update) {
+Entries spec = update.after();
         Placement placement = swarm.placementOf(spec);
         boolean reusesHostPort =
                 placement.claim().sharesPortWith(Placement.of(update.before()).claim());

@@ -35,10 +35,14 @@ public record Constraint(String key, boolean mustEqual, String expected) {
                 .isPresent();
     }
 
-    /** Returns whether a change of a node may make it break the constraint. */
+    /** Returns whether the node is known to satisfy the constraint. */
+public boolean mustMatch(JsonNode node) {
+return mayMatch(node) && valueOf(node).filter(JsonNode::isNull).isEmpty();
+}
+
+/** Returns whether a change of a node may make it break the constraint. */
     public boolean mayBreak(JsonNode before, JsonNode after) {
-        Optional<JsonNode> value = valueOf(after);
-        return !value.equals(valueOf(before)) && (value.filter(JsonNode::isNull).isPresent() || !mayMatch(after));
+        return !valueOf(after).equals(valueOf(before)) && !mustMatch(after);
     }
 
     /** Returns whether the constraint is about something that the topology sets on a node: its role or a label. */
