@@ -15,6 +15,9 @@ import java.util.List;
 /**
  * Creates and updates services, and creates networks, only after all nodes have joined and have their labels. Secrets
  * and configs wait too: until a node is in the state, a later run may dissolve the swarm as abandoned.
+ *
+ * <p>Runs before {@link RemoveServicesBeforeNodes}, which would put a node's replacement after the removal of a deposed
+ * network or secret, and so after a rollout that may need that node.
  */
 public final class WorkersBeforeServices implements OrderRule {
 
