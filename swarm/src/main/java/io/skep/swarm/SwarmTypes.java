@@ -124,7 +124,7 @@ public final class SwarmTypes {
                 new SettingsAfterNodes(),
                 new DrainsBeforeRollouts(),
                 new WorkersBeforeServices(),
-new RemoveServicesBeforeNodes(),
+                new RemoveServicesBeforeNodes(),
                 new ProtectIngress(),
                 new NetworkReplacementWarning(),
                 new DistinctPorts(),

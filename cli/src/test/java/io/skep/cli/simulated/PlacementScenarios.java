@@ -21,7 +21,8 @@ final class PlacementScenarios {
             "node.labels.tier==a",
             "node.labels.tier==a",
             "node.labels.tier!=a",
-            "engine.labels.disk==ssd", "engine.labels.disk==ssd",
+            "engine.labels.disk==ssd",
+            "engine.labels.disk==ssd",
             "node.role==worker",
             "node.role==manager",
             "node.hostname==delta",
@@ -47,7 +48,9 @@ final class PlacementScenarios {
         for (int remaining = 2 + random.nextInt(3); remaining > 0; remaining--) {
             shape = changed(shape, 1 + random.nextInt(2), remaining == 1 || random.nextInt(4) > 0);
             TopologyShape applied = remaining > 1 && random.nextInt(3) == 0 ? targeted(shape) : shape;
-            int kill = random.nextInt(4) > 0 ? 0 : random.nextBoolean() ? -1 - random.nextInt(12) : 30 + random.nextInt(120);
+            int kill = random.nextInt(4) > 0
+                    ? 0
+                    : random.nextBoolean() ? -1 - random.nextInt(12) : 30 + random.nextInt(120);
             operations.add(new Operation("apply", Operation.apply(applied).argument(), kill, ""));
         }
         return new Scenario(operations);
@@ -104,23 +107,23 @@ final class PlacementScenarios {
             case 16 -> shape.with("max-" + service, pick(List.of("", "1")));
             case 17 -> shape.with("mtu", pick(List.of("1400", "1450")));
             case 18 -> shape.with("page", pick(List.of("", "1", "2")));
-case 19 -> shape.with("image-" + pick(WORKERS), pick(List.of("debian-12", "debian-13")));
-case 20 -> shape.with("subnet", pick(List.of("10.9.0.0/24", "10.9.1.0/24")));
-case 27, 28 -> shape.with("engine_mtu", pick(List.of("1300", "1400")));
-default -> shape.with("version", pick(List.of("27.5", "28.5")));
+            case 19 -> shape.with("image-" + pick(WORKERS), pick(List.of("debian-12", "debian-13")));
+            case 20 -> shape.with("subnet", pick(List.of("10.9.0.0/24", "10.9.1.0/24")));
+            case 27, 28 -> shape.with("engine_mtu", pick(List.of("1300", "1400")));
+            default -> shape.with("version", pick(List.of("27.5", "28.5")));
         };
     }
 
     /** Takes a label from the hosts that have it, and gives it to one host. */
-private TopologyShape withLabelMoved(TopologyShape shape, String label, String value) {
-TopologyShape next = shape;
-for (String host : shape.hosts().keySet()) {
-next = next.with(label + "-" + host, "");
-}
-return next.with(label + "-" + pick(List.copyOf(shape.hosts().keySet())), value);
-}
+    private TopologyShape withLabelMoved(TopologyShape shape, String label, String value) {
+        TopologyShape next = shape;
+        for (String host : shape.hosts().keySet()) {
+            next = next.with(label + "-" + host, "");
+        }
+        return next.with(label + "-" + pick(List.copyOf(shape.hosts().keySet())), value);
+    }
 
-/** Sets the roles of hosts. An empty role removes the host. */
+    /** Sets the roles of hosts. An empty role removes the host. */
     private static TopologyShape withHosts(TopologyShape shape, Map<String, String> roles) {
         TreeMap<String, String> hosts = new TreeMap<>(shape.hosts());
         hosts.putAll(roles);

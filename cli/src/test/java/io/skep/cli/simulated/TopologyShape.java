@@ -92,11 +92,11 @@ public record TopologyShape(
     }
 
     /** Returns the key of the setting that has a host's image: its own if there is one, or else its role's. */
-public String imageKey(String host) {
-return "image-" + (settings.containsKey("image-" + host) ? host : hosts.get(host));
-}
+    public String imageKey(String host) {
+        return "image-" + (settings.containsKey("image-" + host) ? host : hosts.get(host));
+    }
 
-/** Returns the options that the settings {@code target} and {@code destroy} stand for. */
+    /** Returns the options that the settings {@code target} and {@code destroy} stand for. */
     public PlanOptions planOptions() {
         return new PlanOptions(
                 settings.containsKey("target") ? List.of(setting("target")) : List.of(),
@@ -141,7 +141,8 @@ return "image-" + (settings.containsKey("image-" + host) ? host : hosts.get(host
                 .formatted(
                         settings.getOrDefault("version", "28.5"),
                         settings.getOrDefault("size", "none"),
-                        render("  options = { mtu = %s }\n", "engine_mtu") + (authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n")));
+                        render("  options = { mtu = %s }\n", "engine_mtu")
+                                + (authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n")));
         if (!authority.isEmpty()) {
             text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n}\n".formatted(authority));
         }

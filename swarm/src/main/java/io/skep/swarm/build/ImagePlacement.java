@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ImagePlacement {
     private final SortedMap<Address, Resource> resources;
     private final List<Address> nodes;
-private final Map<Address, ObjectNode> documents = new HashMap<>();
+    private final Map<Address, ObjectNode> documents = new HashMap<>();
 
     private ImagePlacement(SortedMap<Address, Resource> resources) {
         this.resources = resources;
@@ -127,11 +127,13 @@ private final Map<Address, ObjectNode> documents = new HashMap<>();
     private boolean excludes(Constraint constraint, Address node) {
         // If no node is declared to match, the label or the host name comes from outside the topology.
         return !constraint.mayMatch(document(node))
-                && (!constraint.mustEqual() || nodes.stream().map(this::document).anyMatch(constraint::mustMatch));
+                && (!constraint.mustEqual()
+                        || nodes.stream().map(this::document).anyMatch(constraint::mustMatch));
     }
 
     private ObjectNode document(Address node) {
-        return documents.computeIfAbsent(node, _ -> NodeAttributes.declared(spec(node.as("host")), spec(node.as("engine")), spec(node)));
+        return documents.computeIfAbsent(
+                node, _ -> NodeAttributes.declared(spec(node.as("host")), spec(node.as("engine")), spec(node)));
     }
 
     private Entries spec(Address address) {

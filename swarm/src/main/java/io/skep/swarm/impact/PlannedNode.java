@@ -117,7 +117,8 @@ public record PlannedNode(
                 .orElse(address.label());
         node.putObject("Description").put("Hostname", name);
         valuesBefore(context, address.as("engine"))
-                .ifPresent(engine -> NodeAttributes.putLabels(node.withObject("/Description/Engine"), engine, List.of()));
+                .ifPresent(
+                        engine -> NodeAttributes.putLabels(node.withObject("/Description/Engine"), engine, List.of()));
         return node;
     }
 

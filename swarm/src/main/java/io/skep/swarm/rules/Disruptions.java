@@ -14,6 +14,7 @@ import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,7 +49,7 @@ record Disruptions(
                         rangeUntilCheck(steps),
                         steps.stream().anyMatch(step -> step.step() instanceof DrainForUpgrade));
             } else if (context.change(node) instanceof Change.Replace replace && !replace.createBeforeDestroy()) {
-                disruptions.add(node, rangeOf(steps), isInService(context, node));
+                disruptions.add(node, rangeOf(steps), isInService(context, node) && !wasLeftDrained(context, node));
                 hasReplacement = true;
             } else if (context.change(node) instanceof Change.Create) {
                 joining.add(node);
@@ -99,6 +100,13 @@ record Disruptions(
         return context.observed(node) instanceof Observed.Present present
                 && Values.boolOf(present.values(), "joined").orElse(true)
                 && !(context.change(node.as("host")) instanceof Change.Create);
+    }
+
+    /** Returns whether an interrupted run drained the node, so that replacing it takes nothing more out of service. */
+    private static boolean wasLeftDrained(PlanContext context, Address node) {
+        return context.isPending(node)
+                && context.observed(node) instanceof Observed.Present present
+                && Values.textOf(present.values(), "availability").equals(Optional.of("drain"));
     }
 
     private static boolean wasCreationStarted(PlanContext context, Address host) {

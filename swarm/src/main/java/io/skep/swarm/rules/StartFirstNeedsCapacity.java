@@ -25,14 +25,17 @@ public final class StartFirstNeedsCapacity implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Change.Update> updates = context.desiredAddresses("service").stream()
-                .flatMap(service -> context.change(service) instanceof Change.Update update ? Stream.of(update) : Stream.empty())
+                .flatMap(service ->
+                        context.change(service) instanceof Change.Update update ? Stream.of(update) : Stream.empty())
                 .filter(StartFirstNeedsCapacity::replacesTasksStartFirst)
                 .toList();
         if (updates.isEmpty()) {
             return List.of();
         }
         PlannedSwarm swarm = new PlannedSwarm(context);
-        return updates.stream().flatMap(update -> warning(context, swarm, update).stream()).toList();
+        return updates.stream()
+                .flatMap(update -> warning(context, swarm, update).stream())
+                .toList();
     }
 
     private static boolean replacesTasksStartFirst(Change.Update update) {
@@ -43,7 +46,7 @@ public final class StartFirstNeedsCapacity implements OrderRule {
     }
 
     private static Optional<Diagnostic> warning(PlanContext context, PlannedSwarm swarm, Change.Update update) {
-Entries spec = update.after();
+        Entries spec = update.after();
         Placement placement = swarm.placementOf(spec);
         boolean reusesHostPort =
                 placement.claim().sharesPortWith(Placement.of(update.before()).claim());

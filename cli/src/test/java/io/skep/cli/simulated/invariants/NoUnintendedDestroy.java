@@ -32,8 +32,8 @@ public final class NoUnintendedDestroy implements Invariant {
      */
     private static boolean hasImageChanged(SimulationHarness.RunResult result, Change.Replace replacement) {
         TopologyShape shape = result.shape().orElseThrow();
-        String desiredImage = shape.settings()
-                .get(shape.imageKey(replacement.address().label()));
+        String desiredImage =
+                shape.settings().get(shape.imageKey(replacement.address().label()));
         return desiredImage != null
                 && !Values.textOf(Values.entriesOf(replacement.before(), "settings"), "image")
                         .equals(Optional.of(desiredImage));

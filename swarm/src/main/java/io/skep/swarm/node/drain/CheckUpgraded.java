@@ -111,27 +111,39 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                     "no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
         }
         for (ReplicaStatus service : ReplicaWaiter.readStatuses(context)) {
-if (service.isDegraded() && !wasDegraded(snapshot, service.id()) && !hasRunOutOfNodes(context, id, service)) {
-return Optional.of("service " + service.describe());
-}
-}
-return Optional.empty();
-}
+            if (service.isDegraded()
+                    && !wasDegraded(snapshot, service.id())
+                    && !hasRunOutOfNodes(context, id, service)) {
+                return Optional.of("service " + service.describe());
+            }
+        }
+        return Optional.empty();
+    }
 
-/**
- * Returns whether a service would have too few nodes for its tasks even if all other nodes were in service. The
- * restart is then not at fault: the plan has changed a label, a role or this node's availability, and may give the
- * service another node only after this check.
- */
-private static boolean hasRunOutOfNodes(ApplyContext context, String id, ReplicaStatus service) throws RemoteException, InterruptedException {
-return service.schedulingError().isPresent() && Managers.executeOnce(context, manager -> {
-Optional<Placement> placement = manager.find(ApiPath.to("/services", service.id())).map(found -> Placement.of(found.path("Spec")));
-return placement.isEmpty() || manager.list(ApiPath.to("/nodes")).stream()
-.filter(node -> !node.path("ID").asString("").equals(id) || node.at("/Spec/Availability").asString("").equals("active"))
-.mapToLong(placement.get()::capacityOf)
-.sum() < service.replicas();
-});
-}
+    /**
+     * Returns whether a service would have too few nodes for its tasks even if all other nodes were in service. The
+     * restart is then not at fault: the plan has changed a label, a role or this node's availability, and may give the
+     * service another node only after this check.
+     */
+    private static boolean hasRunOutOfNodes(ApplyContext context, String id, ReplicaStatus service)
+            throws RemoteException, InterruptedException {
+        return service.schedulingError().isPresent()
+                && Managers.executeOnce(context, manager -> {
+                    Optional<Placement> placement = manager.find(ApiPath.to("/services", service.id()))
+                            .map(found -> Placement.of(found.path("Spec")));
+                    return placement.isEmpty()
+                            || manager.list(ApiPath.to("/nodes")).stream()
+                                            .filter(node -> !node.path("ID")
+                                                            .asString("")
+                                                            .equals(id)
+                                                    || node.at("/Spec/Availability")
+                                                            .asString("")
+                                                            .equals("active"))
+                                            .mapToLong(placement.get()::capacityOf)
+                                            .sum()
+                                    < service.replicas();
+                });
+    }
 
     private boolean hadOverlayConnectivity(ApplyContext context) {
         return PreDrainSnapshot.fromOutputs(context.outputs(address))

@@ -36,11 +36,11 @@ public record Constraint(String key, boolean mustEqual, String expected) {
     }
 
     /** Returns whether the node is known to satisfy the constraint. */
-public boolean mustMatch(JsonNode node) {
-return mayMatch(node) && valueOf(node).filter(JsonNode::isNull).isEmpty();
-}
+    public boolean mustMatch(JsonNode node) {
+        return mayMatch(node) && valueOf(node).filter(JsonNode::isNull).isEmpty();
+    }
 
-/** Returns whether a change of a node may make it break the constraint. */
+    /** Returns whether a change of a node may make it break the constraint. */
     public boolean mayBreak(JsonNode before, JsonNode after) {
         return !valueOf(after).equals(valueOf(before)) && !mustMatch(after);
     }

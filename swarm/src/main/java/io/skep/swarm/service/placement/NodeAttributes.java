@@ -49,6 +49,8 @@ public final class NodeAttributes {
     }
 
     private static JsonNode textOrUnknown(Entries values, String key) {
-        return Values.textOf(values, key).<JsonNode>map(JsonNodeFactory.instance::stringNode).orElse(NullNode.getInstance());
+        return Values.textOf(values, key)
+                .<JsonNode>map(JsonNodeFactory.instance::stringNode)
+                .orElse(NullNode.getInstance());
     }
 }
