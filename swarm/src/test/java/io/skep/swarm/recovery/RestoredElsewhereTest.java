@@ -113,6 +113,20 @@ class RestoredElsewhereTest {
     }
 
     @Test
+    void a_retry_demotes_the_worker_that_stood_in_although_no_address_is_stale_anymore() throws Exception {
+        fleet.context.run(joinSteps(planContext("worker", "worker")));
+        lost.swarm()
+                .byHand(
+                        "nodes",
+                        fleet.engine("o").member().nodeId(),
+                        node -> node.withObject("Spec").put("Role", "manager"));
+
+        fleet.context.run(List.of(new RenewAddresses(Fleet.node("o"))));
+
+        assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
+    }
+
+    @Test
     void next_run_completes_the_address_renewal_after_an_interruption() throws Exception {
         FakePlanContext context = planContext("manager", "manager");
         fleet.context.run(joinSteps(context).subList(0, 2));

@@ -6,11 +6,13 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
@@ -48,6 +50,10 @@ public record RenewAddresses(Address address) implements Step {
                     + stale.current());
             renew(context, stale);
         }
+        // This also runs when the step is retried after the address was renewed.
+        if (Values.textOf(context.outputs(address), "role").equals(Optional.of("worker"))) {
+            demoteStandIn(context);
+        }
         removeRedirects(context);
         return context.outputs(address);
     }
@@ -75,13 +81,21 @@ public record RenewAddresses(Address address) implements Step {
                 () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.isManager()));
         setRole(standIn, id, NodeDocument.MANAGER);
         awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeDocument::isReachable));
-        if (promoteStandIn) {
-            setRole(staleManager, standInId, "worker");
-            awaitRoleChange(
-                    context,
-                    address,
-                    () -> nodeIfMatches(staleManager, standInId, entry -> !entry.has("ManagerStatus")));
-        }
+    }
+
+    private void demoteStandIn(ApplyContext context) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, address);
+        Managers.execute(context, manager -> {
+            if (NodeDocument.isManager(manager.getObject(NodeDocument.path(id)))) {
+                setRole(manager, id, "worker");
+            }
+            return id;
+        });
+        awaitRoleChange(
+                context,
+                address,
+                () -> Managers.executeOnce(
+                        context, manager -> nodeIfMatches(manager, id, entry -> !entry.has("ManagerStatus"))));
     }
 
     private static void requireQuorum(EngineApi standIn, StaleAddress stale, String id)

@@ -48,7 +48,15 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, manager);
         ForcedCluster.readvertise(context, manager.as("host"), spec, nodeSpec);
-        for (StaleAddress stale : StaleAddress.findAll(context)) {
+        List<StaleAddress> staleAddresses = StaleAddress.findAll(context);
+        if (staleAddresses.isEmpty() && address.equals(manager)) {
+            // An earlier attempt may have renewed the address, and left its stand-in promoted and the redirects in
+            // place.
+            for (Address worker : runningWorkers(context).stream().limit(1).toList()) {
+                new RenewAddresses(worker).run(context);
+            }
+        }
+        for (StaleAddress stale : staleAddresses) {
             List<Address> workers = runningWorkers(context);
             List<Address> cutOff = notReady(context, engine, workers);
             if (workers.isEmpty() || (cutOff.isEmpty() && !address.equals(manager))) {
