@@ -213,7 +213,7 @@ class DrainTest {
         Left refused = skep.type("drain", "delta");
         assertThat(refused.exit()).isEqualTo(6);
         assertThat(refused.out() + refused.err())
-                .contains("the replacements for the node's tasks did not start", "run `skep drain` again");
+                .contains("the replacements for the node's tasks did not start", "Fix the problem", " drain ");
         assertThat(availability("delta")).isEqualTo("active");
         assertThat(replicaShortfalls).isEmpty();
 
