@@ -4,6 +4,7 @@ import io.skep.drivers.host.HostType;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.schema.Attribute;
@@ -134,6 +135,7 @@ final class HostBlock implements BlockType {
         }
         if (hostBlock.body().get("swarm") instanceof Entries swarm) {
             SourceRange range = hostBlock.sourceRanges().getOrDefault("swarm", hostBlock.range());
+            SensitiveAttributes.reject(hostBlock, "swarm.role", swarm.get("role"));
             resources.add(NodeType.resource(hostBlock.address(), swarm, range.toString()));
         }
         if (hostBlock.body().get(LegacyType.KIND) instanceof Entries legacy) {

@@ -1,12 +1,12 @@
 package io.skep.cli.context;
 
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.eval.SensitiveValues;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -16,8 +16,9 @@ import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Tells a run's {@link Redactor} the secrets of a topology or a saved plan, as soon as it has been read. */
@@ -29,24 +30,40 @@ record TopologySecrets(CommandContext context) {
     void learn(SensitiveValues seen, Optional<Topology> topology) {
         Redactor redactor = context.redactor();
         seen.disclosed().stream().flatMap(OpaqueValues::texts).forEach(redactor::disclose);
-        topology.ifPresent(found -> disclose(found.name(), found.resources().keySet()));
-        seen.secrets().forEach(redactor::register);
-        topology.ifPresent(found -> found.resources().values().forEach(resource -> learn(resource.spec())));
-        learnEnvironment();
+        topology.ifPresentOrElse(
+                found -> learn(found.name(), found.resources().values(), found.sources(), seen.secrets()),
+                () -> seen.secrets().forEach(redactor::register));
     }
 
     /** Throws a {@code UserError} if the plan needs a sensitive value that is not available. */
     void learn(Plan plan, Collection<Value> variables, ValueResolver resolver) {
-        disclose(plan.topology(), plan.desired().keySet());
-        variables.forEach(context.redactor()::register);
         DeferredValues values = new DeferredValues(resolver, _ -> Entries.NONE);
-        plan.desired().values().forEach(resource -> learn((Entries) values.unmask(resource.spec())));
-        learnEnvironment();
+        List<Resource> resources = plan.desired().values().stream()
+                .map(resource -> resource.withSpec((Entries) values.unmask(resource.spec())))
+                .toList();
+        learn(plan.topology(), resources, plan.sources(), variables);
     }
 
-    private void disclose(String topologyName, Set<Address> addresses) {
-        context.redactor().disclose(topologyName);
-        addresses.forEach(address -> context.redactor().disclose(address.toString()));
+    private void learn(
+            String name,
+            Collection<Resource> resources,
+            Map<String, String> sources,
+            Collection<? extends Value> secrets) {
+        Redactor redactor = context.redactor();
+        redactor.disclose(name);
+        resources.forEach(resource -> redactor.disclose(resource.address().toString()));
+        // A password such as "postgres" may also be written in the topology, as the name of an image.
+        secrets.stream()
+                .flatMap(secret -> OpaqueValues.texts(OpaqueValues.reveal(secret)))
+                .distinct()
+                .filter(text -> sources.values().stream().anyMatch(source -> source.contains(text)))
+                .filter(text -> resources.stream()
+                        .flatMap(resource -> OpaqueValues.texts(resource.spec()))
+                        .anyMatch(plain -> plain.contains(text)))
+                .forEach(redactor::disclose);
+        secrets.forEach(redactor::register);
+        resources.forEach(resource -> learn(resource.spec()));
+        learnEnvironment();
     }
 
     private void learn(Entries spec) {

@@ -1,5 +1,6 @@
 package io.skep.cli.testrunner;
 
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
@@ -31,6 +32,7 @@ import javax.xml.stream.XMLStreamWriter;
 public final class JunitTestReporter implements TestReporter {
 
     private final Path reportFile;
+    private final Redactor redactor;
     private final Map<String, List<TestRunResult>> suites = new TreeMap<>();
     private final Map<String, String> teardownErrors = new TreeMap<>();
 
@@ -39,7 +41,8 @@ public final class JunitTestReporter implements TestReporter {
      *
      * @param reportFile the report file, which is overwritten if it exists
      */
-    public JunitTestReporter(Path reportFile) {
+    public JunitTestReporter(Path reportFile, Redactor redactor) {
+        this.redactor = redactor;
         this.reportFile = reportFile;
     }
 
@@ -115,7 +118,7 @@ public final class JunitTestReporter implements TestReporter {
         xml.writeEndElement();
     }
 
-    private static void writeStatus(XMLStreamWriter xml, TestRunResult result) throws XMLStreamException {
+    private void writeStatus(XMLStreamWriter xml, TestRunResult result) throws XMLStreamException {
         switch (result.status()) {
             case PASS -> {}
             case SKIP -> xml.writeEmptyElement("skipped");
@@ -124,8 +127,7 @@ public final class JunitTestReporter implements TestReporter {
         }
     }
 
-    private static void writeFailure(XMLStreamWriter xml, String element, TestRunResult result)
-            throws XMLStreamException {
+    private void writeFailure(XMLStreamWriter xml, String element, TestRunResult result) throws XMLStreamException {
         xml.writeStartElement(element);
         xml.writeAttribute(
                 "message",
@@ -148,7 +150,7 @@ public final class JunitTestReporter implements TestReporter {
     }
 
     /** Replaces the control characters that XML does not allow. */
-    private static String sanitize(String text) {
-        return text.replaceAll("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]", "\ufffd");
+    private String sanitize(String text) {
+        return redactor.redactOwn(text).replaceAll("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]", "\ufffd");
     }
 }

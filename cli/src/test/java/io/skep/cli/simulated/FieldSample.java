@@ -176,8 +176,20 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
     }
 
     private String keyOf(Attribute each) {
-        return kind + "."
+        String key = kind + "."
                 + enclosingBlocks.stream().map(block -> block.name() + ".").collect(Collectors.joining()) + each.name();
+        // These blocks of a host are resources of their own.
+        return key.replace("host.swarm.", "node.").replace("host.legacy_swarm.", "legacy_swarm.");
+    }
+
+    /** Returns whether the field's sample comes from a table, because not every value of its type is valid. */
+    boolean hasCustomValue() {
+        return CUSTOM_VALUES.containsKey(key());
+    }
+
+    /** Returns the field's first sample, followed by the lines that it requires. */
+    String value() {
+        return sampleValue(key(), attribute, 0);
     }
 
     private static String sampleValue(String key, Attribute attribute, int variant) {
@@ -201,10 +213,17 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
     /** Returns the body of that resource block. */
     String body(String phase, Map<String, String> defaults) {
         boolean isSet = phase.equals("set") || phase.equals("changed");
+        return body(
+                isSet ? Optional.of(sampleValue(key(), attribute, phase.equals("set") ? 0 : 1)) : Optional.empty(),
+                defaults);
+    }
+
+    /** Returns the body of a block in which the field has the given expression, or is absent. */
+    String body(Optional<String> expression, Map<String, String> defaults) {
         TreeMap<String, String> lines = new TreeMap<>(defaults);
         StringBuilder nestedBlocks = new StringBuilder();
-        if (isSet) {
-            String value = sampleValue(key(), attribute, phase.equals("set") ? 0 : 1);
+        if (expression.isPresent()) {
+            String value = expression.get();
             if (REPLACES_DEFAULTS.contains(key())) {
                 lines.clear();
             }
@@ -238,7 +257,7 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
                 .collect(Collectors.joining());
     }
 
-    private static String valueForType(String key, Type type, int variant) {
+    static String valueForType(String key, Type type, int variant) {
         return switch (type) {
             case Type.Text _ -> variant == 0 ? "\"alpha\"" : "\"beta\"";
             case Type.Number _ -> Integer.toString(2 + variant);

@@ -125,8 +125,8 @@ public abstract class FieldScenarios {
 
     /** Tests the fields that can change on a running swarm, one round at a time. */
     protected final void verifySwarmFields() throws IOException, InterruptedException {
-        generateCa("one");
-        generateCa("two");
+        generateCa(directory(), "one");
+        generateCa(directory(), "two");
         List<FieldSample> changeable = samples("swarm", schema("swarm")).stream()
                 .filter(sample -> !sample.attribute().replaces())
                 .toList();
@@ -163,11 +163,11 @@ public abstract class FieldScenarios {
     }
 
     /** Generates a self-signed CA as {@code NAME.pem} and {@code NAME.key}. */
-    private void generateCa(String name) throws IOException, InterruptedException {
+    static void generateCa(Path directory, String name) throws IOException, InterruptedException {
         String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650"
                 + " -subj /CN=NAME -keyout NAME.key -out NAME.pem";
         Process openssl = new ProcessBuilder(command.replace("NAME", name).split(" ", -1))
-                .directory(directory().toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(openssl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.view.progress.JsonProgress;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
@@ -73,8 +74,8 @@ class TeardownFailureTest {
 
     @Test
     void junit_report_lists_the_remaining_resources() throws IOException {
-        reportFailedTeardown(
-                new CompositeTestReporter(List.of(new JunitTestReporter(directory.resolve("report.xml")))));
+        reportFailedTeardown(new CompositeTestReporter(
+                List.of(new JunitTestReporter(directory.resolve("report.xml"), new Redactor()))));
 
         assertThat(Files.readString(directory.resolve("report.xml")))
                 .contains("<system-err>Error: Destroy failed", "Not destroyed: [host.web]");

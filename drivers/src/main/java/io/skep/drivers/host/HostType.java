@@ -9,6 +9,7 @@ import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -30,6 +31,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -49,6 +51,7 @@ public final class HostType implements ResourceType {
     public static final String KIND = "host";
 
     private static final String SIMULATED = "simulated";
+    private static final Set<String> PASSWORDS = Set.of("passphrase", "password", "sudo_password");
 
     /**
      * The drivers whose path settings are converted to portable form, because they are known to resolve paths with
@@ -97,6 +100,8 @@ public final class HostType implements ResourceType {
             throw new IllegalArgumentException(block.address() + " has no driver block; the schema must require it");
         }
         Entries configured = driverBlock.getValue() instanceof Entries entries ? entries : Entries.NONE;
+
+        rejectSensitiveOutputs(block, "driver." + driverBlock.getKey() + ".", configured);
         for (String problem : Drivers.named(driverBlock.getKey()).problems(configured)) {
             block.diagnostics().error("Invalid driver settings", block.address() + ": " + problem, block.range());
         }
@@ -127,6 +132,19 @@ public final class HostType implements ResourceType {
                     .error("Invalid driver settings", block.address() + ": " + e.getMessage(), block.range());
             return configured;
         }
+    }
+
+    /** A host's endpoint becomes its outputs, which the state stores in clear except for the passwords. */
+    private static void rejectSensitiveOutputs(EvaluatedBlock block, String prefix, Entries settings) {
+        settings.entries().forEach((name, value) -> {
+            if (Endpoint.OUTPUTS.contains(name) && !PASSWORDS.contains(name)) {
+                SensitiveAttributes.reject(block, prefix + name, value);
+            } else if (name.equals("jump")) {
+                Conversions.toList(value).orElse(List.of(value)).stream()
+                        .filter(Entries.class::isInstance)
+                        .forEach(jump -> rejectSensitiveOutputs(block, prefix + "jump.", (Entries) jump));
+            }
+        });
     }
 
     /**

@@ -109,6 +109,13 @@ public final class AttributeConversion {
     }
 
     private Optional<Value> convertValue(Value value, Type type, String path) {
+        boolean isReference = (type instanceof Type.ListOf list ? list.element() : type) instanceof Type.Reference;
+        if (isReference
+                && value instanceof Value.Later later
+                && OpaqueValues.containsSecret(later.source().captured())) {
+            diagnostics.add(sensitiveNotAllowed(path, range));
+            return Optional.empty();
+        }
         if (OpaqueValues.isUnknown(value)) {
             return Optional.of(value);
         }

@@ -2,6 +2,7 @@ package io.skep.provision.tls;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.security.SecureRandom;
@@ -35,8 +36,10 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      * @param certificate the certificate in PEM format; empty if there is none
      */
     public String status(CertificateAuthority authority, String certificate, Instant now) {
-        return new CertificateCheck(authority.trusted(), keyType().configName(), names, isPeer())
+        String status = new CertificateCheck(authority.trusted(), keyType().configName(), names, isPeer())
                 .status(certificate, now);
+        // Plans store the status, which lists the missing names.
+        return status.startsWith("without ") && OpaqueValues.containsSecret(tls) ? "without a configured name" : status;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.skep.swarm.build;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
@@ -37,6 +38,7 @@ public final class ImageBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        SensitiveAttributes.reject(block, ImageSchema.PLATFORM, block.body().get(ImageSchema.PLATFORM));
         Entries body = block.body();
         for (String key :
                 List.of(ImageSchema.CONTEXT, ImageSchema.DOCKERFILE, ImageSchema.PRELOAD, ImageSchema.PLATFORM)) {

@@ -69,8 +69,8 @@ final class SwarmDocument {
         boolean initializing = current.isEmpty();
         ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
         Rotation due = Rotation.due(spec, labels);
-        OwnerLabels.write(labels, ownership, Cluster.ADDRESS, spec);
         OwnerLabels.remove(labels, removals);
+        OwnerLabels.write(labels, ownership, Cluster.ADDRESS, spec);
         Rotation.writeLabels(labels, spec);
         SwarmSetting.write(current, removals.overlaidWith(spec));
         Set<String> removedBlocks = new TreeSet<>(Values.textsOf(removals, REMOVED_BLOCKS_KEY));

@@ -36,6 +36,8 @@ public final class OwnerLabels {
 
     private static final String PREFIX = "io.skep.";
 
+    private static final String ALL_LABELS = "all_labels";
+
     private OwnerLabels() {}
 
     /** Writes the ownership labels and the desired labels into a label map. Labels set by other tools are kept. */
@@ -51,13 +53,23 @@ public final class OwnerLabels {
         Values.textMapOf(desired, "labels").forEach(labels::put);
     }
 
-    /** Removes the labels that were deleted from the topology. */
+    /** Removes the labels that were deleted from the topology. Call this before writing the desired ones. */
     public static void remove(ObjectNode labels, Entries removed) {
         Values.textsOf(removed, "labels").forEach(labels::remove);
+        if (Values.boolOf(removed, ALL_LABELS).orElse(false)) {
+            labels.remove(userLabels(labels).entries().keySet());
+        }
     }
 
     /** Returns the labels that the differences delete, in the form that {@link #remove} accepts. */
     public static Entries removedLabels(List<Difference> differences) {
+        // The keys of a map that is sensitive as a whole are not stored. Such a map differs as a whole only if skep set
+        // all its labels.
+        if (differences.stream()
+                .anyMatch(difference ->
+                        difference.path().equals("labels") && difference.before() instanceof Value.Secret)) {
+            return Entries.NONE.with(ALL_LABELS, Values.bool(true));
+        }
         List<String> keys = differences.stream()
                 .filter(difference -> difference.after() instanceof Value.Nothing)
                 .map(Difference::path)

@@ -38,6 +38,7 @@ public record LabelContent(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
         Optional<String> name = Values.textOf(context.outputs(address), "name");
+        Entries desired = context.resolve(Entries.NONE.with("labels", spec.get("labels")));
         return Managers.execute(context, manager -> {
             ObjectNode object = Contents.findByName(manager, kind, name.orElse(""))
                     .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
@@ -45,7 +46,7 @@ public record LabelContent(
             manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
                 ObjectNode labels = DocumentWriter.getOrCreateObject(document, "Labels");
                 OwnerLabels.remove(labels, removedLabels);
-                OwnerLabels.write(labels, context.ownership(), address, spec);
+                OwnerLabels.write(labels, context.ownership(), address, desired);
                 return document;
             });
             return Contents.outputs(object);

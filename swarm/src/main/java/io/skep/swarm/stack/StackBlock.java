@@ -98,7 +98,7 @@ public final class StackBlock implements BlockType {
 
     @Override
     public boolean consumesSensitive(String attribute) {
-        return attribute.equals("environment") || attribute.equals("wait");
+        return List.of("environment", "wait", "build_preload").contains(attribute);
     }
 
     @Override

@@ -25,7 +25,8 @@ public record UpdateVolume(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String name = ObjectNames.dockerName(address);
-        String availability = Values.textOf(spec, "availability").orElse("active");
+        String availability =
+                Values.textOf(context.resolve(spec), "availability").orElse("active");
         if (!Managers.execute(context, manager -> Availability.set(manager, name, availability))) {
             throw new RemoteException("Volume " + name + " no longer exists", false);
         }

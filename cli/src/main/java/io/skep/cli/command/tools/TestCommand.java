@@ -82,7 +82,8 @@ public final class TestCommand implements Callable<Integer> {
                 ? consoleReporter()
                 : new CompositeTestReporter(List.of(
                         consoleReporter(),
-                        new JunitTestReporter(skep.directory().resolve(junit))));
+                        new JunitTestReporter(
+                                skep.directory().resolve(junit), skep.context().redactor())));
     }
 
     private TestReporter consoleReporter() {

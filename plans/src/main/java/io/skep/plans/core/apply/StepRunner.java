@@ -45,7 +45,7 @@ final class StepRunner {
     private final Redactor redactor;
 
     /** Only a secret that a step was given can be in its outputs. Any other would match by chance, and corrupt them. */
-    private final Redactor revealed = new Redactor();
+    private final Redactor revealed;
 
     private final StoredJson json;
     private final StopSignal stopSignal;
@@ -86,6 +86,7 @@ final class StepRunner {
             StopSignal stopSignal) {
         this.view = view;
         this.redactor = view.context().redactor();
+        this.revealed = redactor.withoutSecrets();
         this.conditions = conditions;
         this.journal = journal;
         this.journalEntries = journalEntries;

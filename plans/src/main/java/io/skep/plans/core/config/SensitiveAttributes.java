@@ -1,7 +1,6 @@
 package io.skep.plans.core.config;
 
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -16,8 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Guarantees that a block type cannot drop the mark of a sensitive value by reading it. Every secret in a block must
- * arrive in one of the block's resources as a secret. If it does not, the attribute is refused.
- */
+ * arrive in one of the block's resources as a secret. If it does not, the attribute is refused. So is one that is also an output, because the state stores outputs in clear. */
 public final class SensitiveAttributes {
     private final EvaluatedBlock block;
 
@@ -35,22 +33,29 @@ public final class SensitiveAttributes {
             return resources;
         }
         SensitiveAttributes check = new SensitiveAttributes(block);
-        List<Resource> restored = resources.stream()
-                .map(resource -> resource.withSpec((Entries) restore(resource.spec(), block.body())))
-                .toList();
+        // A block with several resources may have copied the value to another one too.
+        List<Resource> restored = resources.size() > 1
+                ? resources
+                : List.of(resources.getFirst().withSpec((Entries)
+                        restore(resources.getFirst().spec(), block.body())));
         restored.forEach(resource -> check.collect(resource.spec()));
         block.body().entries().forEach((name, value) -> {
-            if (!type.consumesSensitive(name)) {
+            if (type.outputs().contains(name)) {
+                reject(block, name, value);
+            } else if (!type.consumesSensitive(name)) {
                 check.requireArrived(name, value);
             }
         });
         return restored;
     }
 
-    /** Returns the error for an attribute that cannot be sensitive. */
-    private Diagnostic refusal(String path) {
-        return AttributeConversion.sensitiveNotAllowed(
-                path, block.sourceRanges().getOrDefault(path, block.range()));
+    /** Reports an error if a value is sensitive, for an attribute that ends up in an output. */
+    public static void reject(EvaluatedBlock block, String path, Value value) {
+        if (OpaqueValues.containsSecret(value)) {
+            block.diagnostics()
+                    .add(AttributeConversion.sensitiveNotAllowed(
+                            path, block.sourceRanges().getOrDefault(path, block.range())));
+        }
     }
 
     /** Puts back the secrets that a block type copied unchanged to the same place in a spec. */
@@ -76,7 +81,7 @@ public final class SensitiveAttributes {
 
     private void requireArrived(String path, Value value) {
         if (value instanceof Secret secret && !(secret.inner() instanceof Value.Nothing) && !arrived.contains(value)) {
-            block.diagnostics().add(refusal(path));
+            reject(block, path, value);
         } else if (value instanceof Entries(var entries)) {
             entries.forEach((name, inner) -> requireArrived(path + "." + name, inner));
         } else if (value instanceof Items(var items)) {

@@ -6,12 +6,14 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Unique;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -51,11 +53,19 @@ public final class Differ {
             return new ComparedValues(
                     asEntries(desired).get(key),
                     asEntries(stored).get(key),
-                    asEntries(observed).get(key));
+                    observedPart(asEntries(Values.revealed(observed)).get(key)));
         }
 
         ComparedValues at(int index) {
-            return new ComparedValues(item(desired, index), item(stored, index), item(observed, index));
+            return new ComparedValues(
+                    item(desired, index), item(stored, index), observedPart(item(Values.revealed(observed), index)));
+        }
+
+        /** A list of blocks that holds a secret is masked as a whole, and so is each part of it. */
+        private Value observedPart(Value part) {
+            return observed instanceof Value.Secret secret && !isAbsent(part) && !(part instanceof Value.Secret)
+                    ? new Value.Secret(part, secret.source())
+                    : part;
         }
 
         /** Returns the keys that skep manages now or managed before. */
@@ -67,7 +77,7 @@ public final class Differ {
 
         TreeSet<String> allKeys() {
             TreeSet<String> keys = managedKeys();
-            keys.addAll(asEntries(observed).entries().keySet());
+            keys.addAll(asEntries(Values.revealed(observed)).entries().keySet());
             return keys;
         }
     }
@@ -111,7 +121,7 @@ public final class Differ {
             }
         } else if (!block.repeated()) {
             diffAttributes(path, block.schema(), values, forcesReplacement, differences);
-        } else if (size(values.desired) == size(values.observed)) {
+        } else if (size(values.desired) == size(Values.revealed(values.observed))) {
             for (int index = 0; index < size(values.desired); index++) {
                 diffAttributes(
                         path + "[" + index + "]", block.schema(), values.at(index), forcesReplacement, differences);
@@ -130,11 +140,39 @@ public final class Differ {
         }
         boolean expectsMap =
                 values.desired instanceof Entries || (isAbsent(values.desired) && values.stored instanceof Entries);
-        if (expectsMap && (values.observed instanceof Entries || isAbsent(values.observed))) {
+        boolean maskedWithItsBlock = values.desired instanceof Entries
+                && !SecretMasking.isSecret(values.stored)
+                && Values.revealed(values.observed) instanceof Entries;
+        if (expectsMap && (maskedWithItsBlock || values.observed instanceof Entries || isAbsent(values.observed))) {
             diffMap(path, type, values, forcesReplacement, differences);
+        } else if (isSensitiveMapWithForeignKeys(type, values)) {
+            Entries observed = asEntries(Values.revealed(values.observed));
+            if (!asEntries(Values.revealed(values.desired)).entries().entrySet().stream()
+                    .allMatch(entry ->
+                            equality.areEqual(new Type.Anything(), entry.getValue(), observed.get(entry.getKey())))) {
+                differences.add(difference(path + "[\"...\"]", values, forcesReplacement));
+            }
         } else if (!equality.areEqual(type, values.desired, values.observed)) {
             differences.add(difference(path, values, forcesReplacement));
         }
+    }
+
+    /**
+     * Returns whether a shared map is or was sensitive as a whole, and has keys that skep may not have set. Its stored keys
+     * are unknown, so only the desired ones can be compared.
+     */
+    private boolean isSensitiveMapWithForeignKeys(Type type, ComparedValues values) {
+        return type instanceof Type.MapOf(var _, boolean shared)
+                && shared
+                && (SecretMasking.isSecret(values.desired) || SecretMasking.isSecret(values.stored))
+                && !OpaqueValues.isUnknown(values.desired)
+                && !asEntries(Values.revealed(values.desired))
+                        .entries()
+                        .keySet()
+                        .containsAll(asEntries(Values.revealed(values.observed))
+                                .entries()
+                                .keySet())
+                && !equality.areEqual(type, values.stored, values.observed);
     }
 
     private void diffMap(

@@ -63,7 +63,7 @@ public final class SecretMasking {
         return false;
     }
 
-    private static boolean isSecret(Value value) {
+    static boolean isSecret(Value value) {
         return value instanceof Secret || value instanceof Masked;
     }
 

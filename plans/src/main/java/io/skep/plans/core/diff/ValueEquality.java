@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a desired and an observed value are equal. Secrets are compared by content, or by digest if the
@@ -28,7 +29,7 @@ final class ValueEquality {
 
     boolean areEqual(Type type, Value desired, Value observed) {
         if (Differ.isAbsent(desired) || Differ.isAbsent(observed)) {
-            return Differ.isAbsent(desired) && Differ.isAbsent(observed);
+            return isEmpty(desired) && isEmpty(observed);
         } else if (desired instanceof Masked || observed instanceof Masked) {
             return digests.of(Values.revealed(desired)).equals(digests.of(Values.revealed(observed)));
         }
@@ -41,6 +42,15 @@ final class ValueEquality {
             case Value.Later _ -> false;
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Masked _ -> desired.equals(revealed);
         };
+    }
+
+    /** A sensitive list or map may be empty too. */
+    private boolean isEmpty(Value value) {
+        return value instanceof Masked(String digest, var _)
+                ? Stream.of(Value.NOTHING, Entries.NONE, new Items(List.of()))
+                        .map(digests::of)
+                        .anyMatch(digest::equals)
+                : Differ.isAbsent(Values.revealed(value));
     }
 
     private boolean entriesEqual(Type type, Entries desired, Entries observed) {

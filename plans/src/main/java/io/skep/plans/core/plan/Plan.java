@@ -87,7 +87,7 @@ public record Plan(
     }
 
     /** Returns a copy with a function applied to the texts of its warnings. */
-    Plan withWarningTexts(UnaryOperator<String> mapper) {
+    public Plan withWarningTexts(UnaryOperator<String> mapper) {
         return new Plan(
                 topology,
                 digest,

@@ -3,6 +3,7 @@ package io.skep.plans.core.refresh;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.DependencyOrder;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PinnedSpec;
@@ -10,6 +11,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.runtime.OperationContext;
@@ -18,6 +20,8 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.time.Instant;
@@ -250,11 +254,29 @@ public final class Refresher {
         private RefreshTarget target(Address address, Optional<Resource> resource) {
             Optional<ResourceState> stored =
                     Optional.ofNullable(state.resources().get(address));
+            DeferredValues values = view.deferredValues();
+            Optional<Entries> spec =
+                    resource.map(Resource::spec).map(given -> values.resolveKnown((Entries) values.unmask(given)));
             return new RefreshTarget(
                     address.withoutDeposedSuffix(),
-                    resource.map(Resource::spec).map(view.deferredValues()::resolveKnown),
-                    stored.map(ResourceState::spec),
+                    spec,
+                    stored.map(found -> spec.filter(OpaqueValues::containsSecret)
+                            .map(known -> (Entries) recall(found.spec(), known))
+                            .orElse(found.spec())),
                     stored.map(ResourceState::outputs).orElse(Entries.NONE));
+        }
+
+        /** Puts the desired secrets in place of their stored digests, because a type reads by the stored spec. */
+        private Value recall(Value stored, Entries spec) {
+            if (!(stored instanceof Value.Masked masked)) {
+                return OpaqueValues.mapElements(stored, element -> recall(element, spec));
+            }
+            SecretDigest digests = new SecretDigest(state.lineage());
+            return OpaqueValues.leaves(spec)
+                    .filter(leaf -> leaf instanceof Value.Secret secret
+                            && digests.of(secret.inner()).equals(masked.digest()))
+                    .findFirst()
+                    .orElse(stored);
         }
 
         private SortedMap<Address, SortedSet<Address>> dependencies() {

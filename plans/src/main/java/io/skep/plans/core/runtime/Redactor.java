@@ -42,7 +42,20 @@ public final class Redactor {
     private final SecretSpellings everywhere = new SecretSpellings();
     private final SecretSpellings inForeignText = new SecretSpellings();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
-    private final Set<String> disclosed = ConcurrentHashMap.newKeySet();
+    private final Set<String> disclosed;
+
+    public Redactor() {
+        this(ConcurrentHashMap.newKeySet());
+    }
+
+    private Redactor(Set<String> disclosed) {
+        this.disclosed = disclosed;
+    }
+
+    /** Returns a redactor that knows no secret yet, but the same disclosed texts. */
+    public Redactor withoutSecrets() {
+        return new Redactor(disclosed);
+    }
 
     /**
      * Declares a text that skep shows by design, such as an address. A secret that occurs in it and is registered later
@@ -112,7 +125,7 @@ public final class Redactor {
         });
     }
 
-    /** Returns a text as it is, and as HCL, JSON, HTML, a shell, a URL and Base64 spell it. */
+    /** Returns a text as it is, and as HCL, JSON, HTML, a shell, a file path, a URL and Base64 spell it. */
     private static Stream<String> spellings(String text) {
         if (text.length() > MAX_ENCODED_LENGTH) {
             return Stream.of(text);
@@ -134,6 +147,7 @@ public final class Redactor {
                         html.replace("\"", "&quot;").replace("'", "&#39;"),
                         text.replace("'", "'\\''"),
                         text.replace("'", "'\"'\"'"),
+                        text.replace("//", "/"),
                         url,
                         url.replace("+", "%20"),
                         Base64.getEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8)))

@@ -60,8 +60,8 @@ public record ApplyNodeSettings(
 
     static ObjectNode patch(ObjectNode current, Entries desired, Entries removedLabels) {
         ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
-        Values.textMapOf(desired, "labels").forEach(labels::put);
         OwnerLabels.remove(labels, removedLabels);
+        Values.textMapOf(desired, "labels").forEach(labels::put);
         if (Values.boolOf(desired, NodeDocument.EXCLUSIVE).orElse(false)) {
             labels.retain(Values.textMapOf(desired, "labels").keySet());
         }

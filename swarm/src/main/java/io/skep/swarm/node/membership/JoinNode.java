@@ -88,7 +88,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         String role = Values.textOf(spec, "role").orElse("worker");
         NodeAddresses addresses = NodeAddresses.of(context, address.as("host"), spec);
-        String availability = Values.textOf(spec, "availability").orElse("active");
+        String availability =
+                Values.textOf(context.resolve(spec), "availability").orElse("active");
         JoinParameters parameters = JoinParameters.fetch(context, role);
         try {
             engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));
