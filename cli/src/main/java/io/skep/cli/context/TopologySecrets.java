@@ -68,6 +68,10 @@ record TopologySecrets(CommandContext context) {
 
     private void learn(Entries spec) {
         context.redactor().registerSecretsIn(spec);
+        // The page lists labels with their keys.
+        if (spec.get("labels") instanceof Secret(Entries(var labels), var _)) {
+            labels.keySet().forEach(context.redactor()::registerSuspect);
+        }
         // A task reads the decoded content, so that is what it may print.
         if (spec.get("base64") instanceof Secret(Text(String encoded), var _)) {
             context.redactor()
