@@ -142,7 +142,10 @@ public final class FakeEngine implements Connection {
 
     /** Makes the engine read its labels again, and report them to its swarm. */
     public void reload() {
-        Optional.ofNullable(swarm()).ifPresent(swarm -> swarm.describe(member().nodeId()));
+        Optional.ofNullable(swarm()).ifPresent(swarm -> {
+            swarm.describe(member().nodeId());
+            swarm.reconcile();
+        });
     }
 
     /** Sets where the engine reads its labels when it joins a swarm, reloads or restarts. */
