@@ -162,7 +162,7 @@ class OpenStackDriverTest extends PoweredContract {
 
         assertThat(OpenStackSettings.validate(settings))
                 .map(problem -> problem.split("\"", 3)[1])
-                .containsExactly("70000", "90-80", "1-65536/udp");
+                .containsExactly("70000", "90-80", "1-65536/udp", "0");
     }
 
     @Test

@@ -162,6 +162,7 @@ public final class FakeHostContext implements PreflightContext {
 
     @Override
     public Entries outputs(Address address) {
-        return Entries.NONE.with("name", Values.text(address.name()));
+        Entries outputs = observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
+        return outputs.with("name", Values.text(address.name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.backends.local;
 
+import io.skep.plans.failure.NextStep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +50,7 @@ class LocalLockTest {
                     .hasMessageContaining("process " + ProcessHandle.current().pid())
                     .hasMessageContaining("since 2026-01-01T00:00:00Z")
                     .hasMessageContaining("Waited 3s")
-                    .hasMessageContaining("-lock-timeout");
+                    .satisfies(failure -> assertThat(NextStep.of(failure)).singleElement().asString().contains("-lock-timeout"));
         }
         try (StateLock lock = store().lock("plan", Duration.ZERO)) {
             assertThat(lock).isNotNull();

@@ -71,7 +71,8 @@ public record ConfigureEngine(
                 && host.checkRunning(status, desired).isEmpty()) {
             return host.outputs(desired, status);
         }
-        if (status.daemon().isEmpty()) {
+        // Only a node has swarm files. A new engine may simply not have been started yet.
+        if (status.daemon().isEmpty() && context.outputs(address.as("node")).entries().containsKey("role")) {
             SwarmStateFiles.check(host, before);
         }
         checkNoDataLoss(host.name(), status, before, after);

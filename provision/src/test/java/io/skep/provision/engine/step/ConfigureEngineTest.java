@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.plans.resource.Observed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -226,7 +227,10 @@ class ConfigureEngineTest {
         engine.host.file("/var/lib/docker/swarm/docker-state.json", "");
         engine.host.file("/var/lib/docker/swarm/state.json", "[{\"addr\":\"10.0.0.1:2377\"}]");
 
-        assertThatThrownBy(() -> configure(Entries.NONE))
+        FakeHostContext context = newContext();
+        context.setObserved(ENGINE.as("node"), new Observed.Present(Entries.NONE, Entries.NONE.with("role", Values.text("worker"))));
+
+        assertThatThrownBy(() -> new ConfigureEngine(ENGINE, Entries.NONE, Entries.NONE).run(context))
                 .hasMessageEndingWith("damaged: /var/lib/docker/swarm/docker-state.json")
                 .satisfies(failure ->
                         assertThat(NextStep.of(failure)).first().asString().contains("mv /var/lib/docker/swarm "));
