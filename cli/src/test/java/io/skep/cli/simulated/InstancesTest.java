@@ -17,12 +17,12 @@ class InstancesTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"blue\\n", "a\\rb", "a\\tb", "\\u001b[2J", "a\\u0085", "a\\u2028b"})
-    void a_key_with_a_control_character_is_refused(String key) throws IOException {
+    @ValueSource(strings = {"blue\\n", "a\\rb", "a\\u0085", "a\\u2028b"})
+    void a_key_with_a_line_break_is_refused(String key) throws IOException {
         Fleet fleet = new Fleet(directory, "");
         fleet.edit("count = 2", "for_each = { \"" + key + "\" = 1 }");
 
-        assertThat(fleet.runExpecting(1, "plan")).contains("control character");
+        assertThat(fleet.runExpecting(1, "plan")).contains("contains a line break");
     }
 
     @Test
@@ -45,5 +45,13 @@ class InstancesTest {
         assertThat(fleet.runExpecting(1, "plan"))
                 .contains("cannot be moved", "declare it as host.db again")
                 .doesNotContain("recover");
+    }
+
+    @Test
+    void a_key_with_another_control_character_leaves_the_fleet_usable() throws IOException {
+        Fleet fleet = new Fleet(directory, "host \"extra\" {\nfor_each = toset([\"a\\tb\\u001b\"])\nname = \"extra\"\ndriver \"simulated\" {}\n}\n");
+
+        fleet.runSuccessfully("status");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
     }
 }

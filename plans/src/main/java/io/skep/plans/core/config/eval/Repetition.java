@@ -37,7 +37,7 @@ final class Repetition {
     /** The limit for all blocks and modules together, because the instances of a module and of its blocks multiply. */
     private static final int MAX_INSTANCES = 50_000;
 
-    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
     private final EvaluationState evaluation;
 
@@ -173,11 +173,11 @@ final class Repetition {
             }
         }
         for (String key : elements.keySet()) {
-            if (CONTROL_CHARACTER.matcher(key).find()) {
+            if (LINE_BREAK.matcher(key).find()) {
                 return reportError(
                         "Invalid for_each",
                         "The key " + ValuePrinter.quote(key)
-                                + " contains a line break or another control character. Keys are part of addresses and names."
+                                + " contains a line break. Keys are part of addresses and names."
                                 + " If it comes from a file, remove the line break with trimspace(...).",
                         range);
             }
