@@ -49,7 +49,9 @@ class InstancesTest {
 
     @Test
     void a_key_with_another_control_character_leaves_the_fleet_usable() throws IOException {
-        Fleet fleet = new Fleet(directory, "host \"extra\" {\nfor_each = toset([\"a\\tb\\u001b\"])\nname = \"extra\"\ndriver \"simulated\" {}\n}\n");
+        Fleet fleet = new Fleet(
+                directory,
+                "host \"extra\" {\nfor_each = toset([\"a\\tb\\u001b\"])\nname = \"extra\"\ndriver \"simulated\" {}\n}\n");
 
         fleet.runSuccessfully("status");
         fleet.runSuccessfully("plan", "-detailed-exitcode");

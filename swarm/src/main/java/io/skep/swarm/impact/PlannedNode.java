@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.node.OnlyManagerAddress;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.node.model.NodeDocument;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -111,7 +111,7 @@ public record PlannedNode(
     }
 
     private static ObjectNode joining(PlanContext context, Address address) {
-        ObjectNode node = EngineJson.object();
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
         String name = context.spec(address.as("host"))
                 .flatMap(host -> Values.textOf(host, "name"))
                 .orElse(address.label());

@@ -45,7 +45,7 @@ class FormerMembersTest {
         fleet.engine("c").answers(SwarmDirectory.copy(DATA_ROOT, "now"), SUCCESS);
         fleet.context.run(RecoveryOperations.recoverySteps(state(), host("c"), "now"));
         fleet.engine("a").wake();
-        fleet.engine("a").member().staleManagerRole(true);
+        fleet.engine("b").wake();
 
         assertThat(Managers.find(fleet.context))
                 .isInstanceOfSatisfying(

@@ -1,12 +1,12 @@
 package io.skep.plans.backends.local;
 
-import io.skep.plans.failure.NextStep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.fake.FakePace;
 import java.io.BufferedReader;
@@ -50,7 +50,10 @@ class LocalLockTest {
                     .hasMessageContaining("process " + ProcessHandle.current().pid())
                     .hasMessageContaining("since 2026-01-01T00:00:00Z")
                     .hasMessageContaining("Waited 3s")
-                    .satisfies(failure -> assertThat(NextStep.of(failure)).singleElement().asString().contains("-lock-timeout"));
+                    .satisfies(failure -> assertThat(NextStep.of(failure))
+                            .singleElement()
+                            .asString()
+                            .contains("-lock-timeout"));
         }
         try (StateLock lock = store().lock("plan", Duration.ZERO)) {
             assertThat(lock).isNotNull();

@@ -72,7 +72,8 @@ public record ConfigureEngine(
             return host.outputs(desired, status);
         }
         // Only a node has swarm files. A new engine may simply not have been started yet.
-        if (status.daemon().isEmpty() && context.outputs(address.as("node")).entries().containsKey("role")) {
+        if (status.daemon().isEmpty()
+                && context.outputs(address.as("node")).entries().containsKey("role")) {
             SwarmStateFiles.check(host, before);
         }
         checkNoDataLoss(host.name(), status, before, after);

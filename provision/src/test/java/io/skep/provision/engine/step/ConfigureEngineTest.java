@@ -1,12 +1,12 @@
 package io.skep.provision.engine.step;
 
-import io.skep.plans.resource.Observed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -228,7 +228,9 @@ class ConfigureEngineTest {
         engine.host.file("/var/lib/docker/swarm/state.json", "[{\"addr\":\"10.0.0.1:2377\"}]");
 
         FakeHostContext context = newContext();
-        context.setObserved(ENGINE.as("node"), new Observed.Present(Entries.NONE, Entries.NONE.with("role", Values.text("worker"))));
+        context.setObserved(
+                ENGINE.as("node"),
+                new Observed.Present(Entries.NONE, Entries.NONE.with("role", Values.text("worker"))));
 
         assertThatThrownBy(() -> new ConfigureEngine(ENGINE, Entries.NONE, Entries.NONE).run(context))
                 .hasMessageEndingWith("damaged: /var/lib/docker/swarm/docker-state.json")

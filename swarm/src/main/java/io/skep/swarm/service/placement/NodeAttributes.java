@@ -5,7 +5,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -41,7 +40,7 @@ public final class NodeAttributes {
 
     /** Returns the document of a node about which only the specs of its three resources are known. */
     public static ObjectNode declared(Entries host, Entries engine, Entries node) {
-        ObjectNode document = EngineJson.object();
+        ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.putObject("Description").set("Hostname", textOrUnknown(host, "name"));
         putLabels(document.withObject("/Description/Engine"), engine, List.of());
         putSpec(document, node, List.of());
