@@ -2,8 +2,10 @@ package io.skep.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,6 +66,15 @@ class StoredProjectsTest {
         project.run("apply", "next.plan");
 
         assertShopIsDeployed(project);
+    }
+
+    @Test
+    void a_saved_plan_of_format_3_keeps_its_forecast() throws Exception {
+        Project project = new Project(target);
+        Files.copy(Path.of("src/test/resources/formats/plan-3.json"), project.file("next.plan"));
+
+        assertThat(project.json("show", "-json", "next.plan").at("/impact/left_behind"))
+                .hasToString("[{\"address\":\"service.db\",\"volumes\":[\"data\"]}]");
     }
 
     @ParameterizedTest
