@@ -25,6 +25,7 @@ import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.recovery.RecoveryOperations;
+import io.skep.swarm.rules.ContentInUse;
 import io.skep.swarm.rules.DisruptionBatches;
 import io.skep.swarm.rules.DistinctPorts;
 import io.skep.swarm.rules.DistinctSubnets;
@@ -126,6 +127,7 @@ public final class SwarmTypes {
                 new WorkersBeforeServices(),
                 new RemoveServicesBeforeNodes(),
                 new ProtectIngress(),
+                new ContentInUse(),
                 new NetworkReplacementWarning(),
                 new DistinctPorts(),
                 new NetworkNameWarning(),

@@ -27,8 +27,18 @@ record TopologySecrets(CommandContext context) {
     private static final Pattern CREDENTIAL_VARIABLE =
             Pattern.compile("(?!SKEP_VAR_).*(?:TOKEN|SECRET|SECRET_ACCESS_KEY|PASSWORD|PASSPHRASE)");
 
+    /** Words that skep and Docker print as states, roles and commands. Hiding one would give it away, and break scripts. */
+    private static final String VOCABULARY = """
+            skep.ui docker swarm host engine node service network volume secret config image default true false null
+            plan apply destroy status doctor start stop restart drain unlock recover restore backup
+            create update delete replace read no-op forget info warning error done failed skipped interrupted
+            manager worker leader reachable unreachable active pause ready down unknown disconnected locked inactive
+            new pending assigned accepted preparing starting running complete shutdown rejected orphaned remove stopped
+            replicated-job global-job updating paused completed rollback_started rollback_paused rollback_completed""";
+
     void learn(SensitiveValues seen, Optional<Topology> topology) {
         Redactor redactor = context.redactor();
+        redactor.disclose(VOCABULARY);
         seen.disclosed().stream().flatMap(OpaqueValues::texts).forEach(redactor::disclose);
         topology.ifPresentOrElse(
                 found -> learn(found.name(), found.resources().values(), found.sources(), seen.secrets()),
@@ -37,6 +47,7 @@ record TopologySecrets(CommandContext context) {
 
     /** Throws a {@code UserError} if the plan needs a sensitive value that is not available. */
     void learn(Plan plan, Collection<Value> variables, ValueResolver resolver) {
+        context.redactor().disclose(VOCABULARY);
         DeferredValues values = new DeferredValues(resolver, _ -> Entries.NONE);
         List<Resource> resources = plan.desired().values().stream()
                 .map(resource -> resource.withSpec((Entries) values.unmask(resource.spec())))

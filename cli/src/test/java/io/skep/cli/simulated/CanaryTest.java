@@ -246,6 +246,8 @@ class CanaryTest {
 
         project.declare(fields, _ -> Way.VARIABLE, true);
         assertThat(project.run("plan -detailed-exitcode -out=next.plan").exit()).isEqualTo(2);
+        Stream.of("show next.plan", "show -json next.plan", "show -html next.plan")
+                .forEach(project::run);
         Left applied = project.run("apply next.plan");
 
         assertThat((applied.out() + applied.err()).replaceAll("\\s+", " "))

@@ -155,7 +155,7 @@ public final class FakeEngine implements Connection {
 
     /** Returns what the engine tells its swarm about its labels and its hardware. */
     ObjectNode description() {
-        ObjectNode description = EngineJson.object();
+        ObjectNode description = EngineJson.object().put("Hostname", name);
         labels.get().forEach(description.putObject("Engine").putObject("Labels")::put);
         ObjectNode platform = description.putObject("Platform").put("OS", "linux");
         if (swarms.hasHardware()) {

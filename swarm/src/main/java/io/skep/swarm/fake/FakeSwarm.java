@@ -163,6 +163,7 @@ public final class FakeSwarm {
     public synchronized void takesPlace(FakeEngine engine, String nodeId) {
         engine.member().setMembership("active", nodeId, this);
         attach(engine, nodeId);
+        describe(nodeId);
     }
 
     /** Returns whether the swarm has a leader and can serve requests. */
@@ -301,7 +302,7 @@ public final class FakeSwarm {
         ObjectNode nodeSpec = EngineJson.object().put("Role", role).put("Availability", availability);
         nodeSpec.set("Labels", EngineJson.object());
         node.set("Spec", nodeSpec);
-        node.set("Description", engine.description().put("Hostname", engine.name()));
+        node.set("Description", engine.description());
         node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
         String nodeId = store.add("nodes", "node" + key, node);
         attach(engine, nodeId);

@@ -18,6 +18,7 @@ import io.skep.cli.view.review.PlanMarkdown;
 import io.skep.cli.view.review.PlanReview;
 import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
+import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
@@ -109,7 +110,9 @@ public final class ShowCommand implements Callable<Integer> {
                 components.types(),
                 skep.backend().encryption());
         Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
-        Optional<State> prior = sameLineage.filter(current -> current.serial() == plan.serial());
+        Optional<State> prior = sameLineage
+                .filter(current -> current.serial() == plan.serial())
+                .map(current -> ExposedSecrets.marked(current, plan));
         // The cost also covers hosts that the plan does not change. Applying the plan does not affect their cost, so
         // they can be read from any state of the same lineage, even one with a different serial.
         Optional<FleetCost> cost = Optional.ofNullable(prices)

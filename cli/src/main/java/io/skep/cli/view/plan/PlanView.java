@@ -6,6 +6,7 @@ import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -105,7 +106,11 @@ public final class PlanView {
             out.append(style.bold(REFRESH_ONLY)).append(" Applying it saves the refreshed values to the state.\n");
         } else {
             writeLegend();
-            out.append("skep will perform the following actions:\n\n");
+            boolean onlyCleansState = plan.steps().isEmpty() && visible.isEmpty() && ExposedSecrets.areRemovedBy(plan);
+            out.append(
+                    onlyCleansState
+                            ? "skep will remove sensitive values from the state, and change no resource.\n\n"
+                            : "skep will perform the following actions:\n\n");
             writeActions();
             if (hasGroups) {
                 out.append(style.faint("Identical changes are shown once. To see each of them, add -full."))

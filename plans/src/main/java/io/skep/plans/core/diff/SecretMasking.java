@@ -71,6 +71,21 @@ public final class SecretMasking {
         return isSecret(observed) ? observed : new Secret(observed, OBSERVED_SOURCE);
     }
 
+    /** Marks the parts of a stored value that are in clear where the desired value, which may be only a digest, is secret. */
+    public static Value markExposed(Value stored, Value desired) {
+        if (stored instanceof Entries(var entries) && desired instanceof Entries others) {
+            TreeMap<String, Value> marked = new TreeMap<>(entries);
+            marked.replaceAll((key, value) -> markExposed(value, others.get(key)));
+            return new Entries(marked);
+        }
+        return containsSecret(desired)
+                        && !OpaqueValues.texts(desired)
+                                .toList()
+                                .containsAll(OpaqueValues.texts(stored).toList())
+                ? asSecret(stored)
+                : stored;
+    }
+
     /** Returns whether a stored value holds in clear what is sensitive at the same place in the desired one. */
     public static boolean exposes(Value stored, Value desired) {
         if (stored instanceof Entries entries && desired instanceof Entries(var others)) {

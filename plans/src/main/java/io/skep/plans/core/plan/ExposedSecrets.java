@@ -40,6 +40,25 @@ public final class ExposedSecrets {
                 .toList();
     }
 
+    /** Returns the state that a plan was made from, with everything marked that the plan treats as sensitive. */
+    public static State marked(State state, Plan plan) {
+        TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
+        plan.desired()
+                .forEach((address, desired) -> resources.computeIfPresent(
+                        address,
+                        (_, stored) -> new ResourceState(
+                                address,
+                                (Entries) SecretMasking.markExposed(stored.spec(), desired.spec()),
+                                stored.outputs(),
+                                stored.dependencies(),
+                                stored.status(),
+                                stored.pendingSerial())));
+        TreeMap<String, Value> outputs = new TreeMap<>(state.outputs());
+        outputs.replaceAll(
+                (name, value) -> SecretMasking.markExposed(value, plan.outputs().getOrDefault(name, Value.NOTHING)));
+        return new State(state.lineage(), state.serial(), state.topology(), resources, outputs);
+    }
+
     /** Returns whether applying a plan removes sensitive values from the state. */
     public static boolean areRemovedBy(Plan plan) {
         return plan.warnings().stream().anyMatch(warning -> warning.summary().equals(SUMMARY));
