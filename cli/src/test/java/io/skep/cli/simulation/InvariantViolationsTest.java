@@ -229,7 +229,7 @@ class InvariantViolationsTest {
             assertThat(AccurateHealthReports.findUnreportedHost(harness.world(), healthy))
                     .get()
                     .asString()
-                    .startsWith("delta is broken; doctor reports []");
+                    .startsWith("delta is broken, but the problems are []");
             assertThat(new AccurateHealthReports().findViolation(harness, disturbed))
                     .isEmpty();
         }

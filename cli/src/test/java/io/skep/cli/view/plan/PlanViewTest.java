@@ -108,6 +108,12 @@ class PlanViewTest {
                                 # (2 unchanged attributes hidden)
                             }
 
+                        Impact
+
+                          Services that may restart or stop:
+                            service.redis  (rolling update: image)
+                          Nothing is lost for good.
+
                         Plan: 0 to add, 1 to change, 0 to destroy.
                         """);
     }
