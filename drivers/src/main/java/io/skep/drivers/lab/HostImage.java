@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,21 +48,18 @@ final class HostImage {
     }
 
     /**
-     * Returns the name of the image with Docker Engine, such as {@code skep-host:bookworm-0123456789ab-engine-0123}.
-     */
-    static String nameWithEngine(String suite, LabKernel kernel) {
-        return name(suite, kernel) + "-engine-"
-                + hash(engineDockerfile(suite, kernel)).substring(0, 4);
-    }
-
-    /**
      * Returns the image's name, and builds the image first if the engine does not have it. Concurrent callers wait for
      * the build.
      */
     String ensure(LabSettings settings, Site site) throws RemoteException, InterruptedException {
         String baseImage = name(settings.suite(), settings.kernel());
-        boolean withEngine = settings.withEngine().orElse(false);
-        String image = withEngine ? nameWithEngine(settings.suite(), settings.kernel()) : baseImage;
+        List<Layer> layers = new ArrayList<>();
+        settings.engineSuite().ifPresent(suite -> layers.add(suiteLayer(baseImage, settings.suite(), suite)));
+        if (settings.withEngine().orElse(false)) {
+            layers.add(
+                    engineLayer(layers.isEmpty() ? baseImage : layers.getLast().image(), settings.suite()));
+        }
+        String image = layers.isEmpty() ? baseImage : layers.getLast().image();
         if (exists(image)) {
             return image;
         }
@@ -70,9 +68,11 @@ final class HostImage {
             if (!exists(baseImage)) {
                 buildBaseImage(baseImage, settings, site);
             }
-            if (!exists(image)) {
-                site.say("Building the host image " + image + " with Docker Engine preinstalled");
-                docker.runChecked(LabCommands.build(image, engineDockerfile(settings.suite(), settings.kernel())));
+            for (Layer layer : layers) {
+                if (!exists(layer.image())) {
+                    site.say("Building the host image " + layer.image() + " with " + layer.content());
+                    docker.runChecked(LabCommands.build(layer.image(), layer.dockerfile(), layer.downloads()));
+                }
             }
             return image;
         } finally {
@@ -80,12 +80,37 @@ final class HostImage {
         }
     }
 
-    private static byte[] engineDockerfile(String suite, LabKernel kernel) {
-        return """
-                FROM %s
-                RUN DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-download --no-install-recommends %s
-                """.formatted(name(suite, kernel), suite.equals("bookworm") ? "docker.io" : "docker.io docker-cli")
-                .getBytes(StandardCharsets.UTF_8);
+    /** An image made from another by one shell command. Its name ends with a hash of both. */
+    private record Layer(String parent, String suffix, String content, String command, boolean downloads) {
+
+        String dockerfile() {
+            return "FROM " + parent + "\nRUN " + command + "\n";
+        }
+
+        String image() {
+            return parent + "-" + suffix + "-"
+                    + hash(dockerfile().getBytes(StandardCharsets.UTF_8)).substring(0, 4);
+        }
+    }
+
+    /** Only the engine's packages are preferred from the later suite, whose systemd does not start on every machine. */
+    private static Layer suiteLayer(String parent, String suite, String engineSuite) {
+        String command = """
+                mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Codename: %1$s' 'Created-By: Packages' | head -1) \
+                && echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror %2$s main" \
+                > /etc/apt/sources.list.d/%2$s.list \
+                && printf 'Package: *\\nPin: release n=%2$s\\nPin-Priority: 100\\n\\n\
+                Package: docker.io docker-cli docker-buildx containerd runc\\nPin: release n=%2$s\\nPin-Priority: 500\\n' \
+                > /etc/apt/preferences.d/%2$s && apt-get update -qq --error-on=any && rm -f /var/cache/apt/archives/*.deb \
+                && apt-get install -qq --yes --download-only --no-install-recommends docker.io docker-cli""".formatted(suite, engineSuite);
+        return new Layer(parent, engineSuite, "the engine packages of Debian " + engineSuite, command, true);
+    }
+
+    private static Layer engineLayer(String parent, String suite) {
+        String command =
+                "DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-download --no-install-recommends "
+                        + (suite.equals("bookworm") ? "docker.io" : "docker.io docker-cli");
+        return new Layer(parent, "engine", "Docker Engine preinstalled", command, false);
     }
 
     private boolean exists(String image) throws RemoteException, InterruptedException {

@@ -2,6 +2,7 @@ package io.skep.drivers.lab;
 
 import io.skep.drivers.HostTag;
 import io.skep.plans.apply.Ownership;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ final class LabCommands {
     static final String HOST_KEY_LABEL = "io.skep.host-key";
     static final String SYSTEM_LABEL = "io.skep.system";
     static final String WITH_ENGINE_LABEL = "io.skep.with-engine";
+    static final String ENGINE_SUITE_LABEL = "io.skep.engine-suite";
     static final String KERNEL_VARIABLE = "SKEP_KERNEL";
     static final String MEMORY_VARIABLE = "SKEP_MEMORY";
     static final String DISK_VARIABLE = "SKEP_DISK";
@@ -22,19 +24,21 @@ final class LabCommands {
     private static final String LABELS_FORMAT = "{{.ID}}\t{{.Label \"" + Ownership.TOPOLOGY_LABEL + "\"}}\t{{.Label \""
             + Ownership.LINEAGE_LABEL + "\"}}\t{{.Label \"" + Ownership.ADDRESS_LABEL + "\"}}\t";
 
-    private static final String INSPECT_FORMAT = """
+    private static final String INSPECT_FORMAT =
+            """
             id={{.Id}}
             status={{.State.Status}}
             started={{.State.StartedAt}}
             host-key={{index .Config.Labels "%s"}}
             system={{index .Config.Labels "%s"}}
             with-engine={{with index .Config.Labels "%s"}}{{.}}{{end}}
+            engine-suite={{with index .Config.Labels "%s"}}{{.}}{{end}}
             address={{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}
             ssh-port={{with index .NetworkSettings.Ports "22/tcp"}}{{(index . 0).HostPort}}{{end}}
             memory={{.HostConfig.Memory}}
             nano-cpus={{.HostConfig.NanoCpus}}
             disk={{index .HostConfig.Tmpfs "/var/lib/docker"}}
-            {{range .Config.Env}}{{println .}}{{end}}""".formatted(HOST_KEY_LABEL, SYSTEM_LABEL, WITH_ENGINE_LABEL);
+            {{range .Config.Env}}{{println .}}{{end}}""".formatted(HOST_KEY_LABEL, SYSTEM_LABEL, WITH_ENGINE_LABEL, ENGINE_SUITE_LABEL);
 
     private LabCommands() {}
 
@@ -94,6 +98,7 @@ final class LabCommands {
         extraLabels.put(HOST_KEY_LABEL, spec.hostKey);
         extraLabels.put(SYSTEM_LABEL, spec.settings.system());
         spec.settings.withEngine().ifPresent(withEngine -> extraLabels.put(WITH_ENGINE_LABEL, withEngine.toString()));
+        spec.settings.engineSuite().ifPresent(suite -> extraLabels.put(ENGINE_SUITE_LABEL, suite));
         args.addAll(labelFlags(spec.tag, extraLabels));
         args.addAll(List.of("--network", spec.network, "--restart", "unless-stopped"));
         args.addAll(
@@ -237,10 +242,12 @@ final class LabCommands {
         return DockerCommand.of("image", "ls", "--quiet", name);
     }
 
-    /** Builds an image from a Dockerfile on standard input, without a build context or network. */
-    static DockerCommand build(String name, byte[] dockerfile) {
-        List<String> args = List.of("build", "--quiet", "--force-rm", "--network", "none", "--tag", name, "-");
-        return new DockerCommand(args, Optional.of(dockerfile), Duration.ofMinutes(10));
+    /** Builds an image from a Dockerfile on standard input, without a build context. */
+    static DockerCommand build(String name, String dockerfile, boolean downloads) {
+        List<String> args =
+                List.of("build", "--quiet", "--force-rm", "--network", downloads ? "host" : "none", "--tag", name, "-");
+        return new DockerCommand(
+                args, Optional.of(dockerfile.getBytes(StandardCharsets.UTF_8)), Duration.ofMinutes(10));
     }
 
     /** Runs a container that succeeds only if the engine grants the capabilities. */

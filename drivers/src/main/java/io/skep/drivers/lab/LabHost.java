@@ -92,6 +92,9 @@ record LabHost(Map<String, String> properties) {
         if (!property("with-engine").isEmpty()) {
             settings.put("with_engine", Values.bool(property("with-engine").equals("true")));
         }
+        if (!property("engine-suite").isEmpty()) {
+            settings.put("engine_suite", Values.text(property("engine-suite")));
+        }
         settings.put("kernel", Values.text(kernel().keyword()));
         if (kernel() == LabKernel.OWN) {
             sizeVariables().forEach((setting, variable) -> {

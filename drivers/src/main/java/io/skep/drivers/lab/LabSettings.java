@@ -17,6 +17,7 @@ import java.util.Optional;
  *
  * @param system {@code debian:bookworm} or {@code debian:trixie}
  * @param withEngine whether Docker Engine is preinstalled
+ * @param engineSuite the later Debian suite whose Docker Engine packages the host gets, instead of its own
  * @param kernel the kernel that the host runs on
  * @param from what the host image is built from, {@code packages} or {@code image}; if empty, whichever this machine
  *     supports
@@ -31,6 +32,7 @@ import java.util.Optional;
 record LabSettings(
         String system,
         Optional<Boolean> withEngine,
+        Optional<String> engineSuite,
         LabKernel kernel,
         Optional<String> from,
         Optional<Long> memory,
@@ -56,6 +58,11 @@ record LabSettings(
                             "with_engine",
                             new Type.Bool(),
                             "Whether the distribution's Docker Engine is preinstalled, as on some cloud images.")
+                    .replacing(),
+            Attribute.optional(
+                            "engine_suite",
+                            new Type.OneOf(List.of("sid")),
+                            "Take the Docker Engine packages from this Debian suite, which has the newest. Needs debian:trixie.")
                     .replacing(),
             Attribute.defaulted(
                             "kernel",
@@ -90,6 +97,7 @@ record LabSettings(
         return new LabSettings(
                 Values.textOf(settings, "system").orElse(BOOKWORM),
                 Values.boolOf(settings, "with_engine"),
+                Values.textOf(settings, "engine_suite"),
                 LabKernel.of(Values.textOf(settings, "kernel").orElse("")),
                 Values.textOf(settings, "from"),
                 Values.longOf(settings, "memory"),
@@ -117,6 +125,12 @@ record LabSettings(
             if (Values.longOf(settings, "memory").orElse(MIN_OWN_KERNEL_MEMORY) < MIN_OWN_KERNEL_MEMORY) {
                 problems.add("kernel = \"own\" requires memory = \"256m\" or more.");
             }
+        }
+        if (Values.textOf(settings, "engine_suite").isPresent()
+                && Values.textOf(settings, "system").filter(BOOKWORM::equals).isPresent()) {
+            problems.add(
+                    "engine_suite requires Debian trixie, because those packages need its C library. Set system = \""
+                            + TRIXIE + "\".");
         }
         if (!(settings.get("address") instanceof Value.Nothing) && settings.get("subnet") instanceof Value.Nothing) {
             problems.add(

@@ -127,13 +127,14 @@ final class FakeDocker implements DockerCli {
 
     private CommandResult inspect(Container container) {
         return success(
-                "id=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
+                "id=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\nengine-suite=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
                         .formatted(
                                 container.id,
                                 container.status,
                                 container.labels.get(LabCommands.HOST_KEY_LABEL),
                                 container.labels.get(LabCommands.SYSTEM_LABEL),
                                 container.labels.getOrDefault(LabCommands.WITH_ENGINE_LABEL, ""),
+                                container.labels.getOrDefault(LabCommands.ENGINE_SUITE_LABEL, ""),
                                 container.status.equals("running") && !container.network.isEmpty() ? "172.20.0.2" : "",
                                 url.startsWith("unix") ? "" : "32768",
                                 container.environment));

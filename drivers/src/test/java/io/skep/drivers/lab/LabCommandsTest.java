@@ -76,7 +76,7 @@ class LabCommandsTest {
     void labels_a_host_with_a_preinstalled_engine() {
         assertThat(create(Entries.of(Map.of("with_engine", Values.bool(true))), false))
                 .contains(" --label io.skep.topology=shop --label io.skep.with-engine=true --network n1 ");
-        assertThat(LabCommands.build("skep-host:bookworm-0-engine-0", new byte[0]))
+        assertThat(LabCommands.build("skep-host:bookworm-0-engine-0", "", false))
                 .hasToString("docker build --quiet --force-rm --network none --tag skep-host:bookworm-0-engine-0 -");
     }
 

@@ -83,7 +83,10 @@ class LabDriverTest extends PoweredContract {
         create("beta", Map.of("with_engine", Values.bool(true)));
         create("gamma", Map.of("with_engine", Values.bool(false)));
 
-        String image = HostImage.nameWithEngine("bookworm", LabKernel.SHARED);
+        String image = docker.images.stream()
+                .filter(name -> name.contains("-engine-"))
+                .findAny()
+                .orElseThrow();
         assertThat(image).matches(HostImage.name("bookworm", LabKernel.SHARED) + "-engine-[0-9a-f]{4}");
         assertThat(docker.commandLines)
                 .filteredOn(line -> line.startsWith("docker build"))
@@ -95,6 +98,32 @@ class LabDriverTest extends PoweredContract {
                         line -> assertThat(line).endsWith(image),
                         line -> assertThat(line).endsWith(HostImage.name("bookworm", LabKernel.SHARED)));
         assertThat(Values.boolOf(host.settings(), "with_engine")).contains(true);
+    }
+
+    @Test
+    void installs_the_engine_of_a_later_suite_from_packages_downloaded_before() throws Exception {
+        Found host = create(
+                "alpha",
+                Map.of(
+                        "system",
+                        Values.text("debian:trixie"),
+                        "engine_suite",
+                        Values.text("sid"),
+                        "with_engine",
+                        Values.bool(true)));
+
+        String suiteImage = HostImage.name("trixie", LabKernel.SHARED) + "-sid-[0-9a-f]{4}";
+        assertThat(docker.commandLines)
+                .filteredOn(line -> line.startsWith("docker build"))
+                .satisfiesExactly(
+                        line -> assertThat(line).matches(".* --network host --tag " + suiteImage + " -"),
+                        line -> assertThat(line)
+                                .matches(".* --network none --tag " + suiteImage + "-engine-[0-9a-f]{4} -"));
+        assertThat(Values.textOf(host.settings(), "engine_suite")).contains("sid");
+        assertThat(driver().problems(Values.textEntries(Map.of("system", "debian:bookworm", "engine_suite", "sid"))))
+                .singleElement()
+                .asString()
+                .contains("system = \"debian:trixie\"");
     }
 
     @Test
