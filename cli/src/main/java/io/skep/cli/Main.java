@@ -5,6 +5,7 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.retry.TimeLimits;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class Main {
     public static int run(List<String> args, CommandContext context) {
         Optional<DebugLogOutput> log;
         try {
+            TimeLimits.factorIn(context.environment());
             log = DebugLogOutput.start(context.environment(), context.err(), context.redactor());
         } catch (UserError e) {
             context.err().println("Error: " + e.getMessage());

@@ -1,6 +1,7 @@
 package io.skep.cli.acceptance;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +33,24 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
                 throw new AssertionError("still running after " + limit.toMinutes() + " minutes:\n" + text());
             }
             return new Result(process.exitValue(), text());
+        }
+
+        /** Like {@link #await(Duration)}, and copies the output to standard output as it comes. */
+        Result follow(Duration limit) throws IOException, InterruptedException {
+            long deadline = System.nanoTime() + limit.toNanos();
+            try (InputStream printed = Files.newInputStream(output)) {
+                boolean ended = false;
+                while (!ended) {
+                    ended = process.waitFor(Duration.ofSeconds(2)) || System.nanoTime() - deadline > 0;
+                    printed.transferTo(System.out);
+                    System.out.flush();
+                }
+            }
+            if (process.isAlive()) {
+                process.destroyForcibly();
+                throw new AssertionError("still running after " + limit.toMinutes() + " minutes:\n" + text());
+            }
+            return await();
         }
 
         /** Returns everything printed so far. */

@@ -3,18 +3,15 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
-import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -180,23 +177,8 @@ class VirtualMachineTest {
 
     /** Runs skep and streams its output, because minutes of silence would look like a hang. */
     private Result runStreaming(String... args) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         System.out.println("$ skep " + String.join(" ", args));
-        RunningProcess running = skep.start(args);
-        int printedBytes = 0;
-        boolean exited = false;
-        while (!exited) {
-            exited = running.process().waitFor(2, TimeUnit.SECONDS);
-            byte[] output = Files.readAllBytes(running.output());
-            System.out.print(
-                    new String(Arrays.copyOfRange(output, printedBytes, output.length), StandardCharsets.UTF_8));
-            System.out.flush();
-            printedBytes = output.length;
-            if (System.nanoTime() > deadline) {
-                running.process().destroyForcibly().waitFor();
-            }
-        }
-        return running.await();
+        return skep.start(args).follow(TIMEOUT);
     }
 
     private static ProcessHandle qemuProcess() throws IOException {

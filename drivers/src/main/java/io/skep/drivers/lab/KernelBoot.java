@@ -6,6 +6,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
 
 /**
@@ -23,7 +24,8 @@ record KernelBoot(DockerCli docker, Site site) {
     /** Waits until the kernel is running. Fails with the reason from the host's log if it does not boot. */
     void await(LabHost host, HostTag tag) throws RemoteException, InterruptedException {
         site.say("Booting the kernel of host " + tag.name());
-        Backoff backoff = RetryPolicy.ofTimeout(TIMEOUT, POLL_INTERVAL).start();
+        Backoff backoff =
+                RetryPolicy.ofTimeout(TimeLimits.scale(TIMEOUT), POLL_INTERVAL).start();
         String log = readLog(host);
         while (!log.contains(BOOTED_LINE)) {
             LabHost current = LabHost.parse(docker.runChecked(LabCommands.inspect(host.id())));
@@ -35,8 +37,8 @@ record KernelBoot(DockerCli docker, Site site) {
             }
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        "The kernel of host " + tag.name() + " did not boot within " + TIMEOUT.toMinutes()
-                                + " minutes. Last output: " + failureReason(log),
+                        "The kernel of host " + tag.name() + " did not boot " + TimeLimits.within(TIMEOUT)
+                                + ". Last output: " + failureReason(log),
                         true);
             }
             log = readLog(host);

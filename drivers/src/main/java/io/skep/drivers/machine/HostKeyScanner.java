@@ -4,6 +4,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +23,11 @@ interface HostKeyScanner {
     private static String await(String address, int port, Duration timeout)
             throws RemoteException, InterruptedException {
         List<String> command = List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address);
-        return RetryPolicy.ofTimeout(timeout, Duration.ofSeconds(1))
+        return RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
                 .poll(() -> preferredKey(scan(command)))
                 .orElseThrow(() -> new RemoteException(
-                        "No SSH server responded at " + address + ":" + port + " within " + timeout.toMinutes()
-                                + " minutes. Check that this computer can reach that port.",
+                        "No SSH server responded at " + address + ":" + port + " " + TimeLimits.within(timeout)
+                                + ". Check that this computer can reach that port.",
                         false));
     }
 

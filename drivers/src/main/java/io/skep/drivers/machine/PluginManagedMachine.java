@@ -9,6 +9,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.Optional;
 /** Operations on a machine that a plugin created or started to create. */
 record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site site, MachineDirectory directory) {
 
-    private static final RetryPolicy POWER_POLLING = RetryPolicy.ofAttempts(601, Duration.ofSeconds(1));
+    private static final Duration POWER_TIMEOUT = Duration.ofMinutes(10);
 
     /** Returns the machine's current state. */
     Found observe() throws RemoteException, InterruptedException {
@@ -97,7 +98,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
         if (state != PluginMachineState.RUNNING && state != PluginMachineState.STARTING) {
             plugin.start();
         }
-        awaitState(plugin, PluginMachineState.RUNNING, "is still not running ten minutes after it was started");
+        awaitState(plugin, PluginMachineState.RUNNING, "did not start");
     }
 
     /** Shuts the machine down if necessary and waits until it has stopped. */
@@ -107,16 +108,17 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
             if (state != PluginMachineState.STOPPED && state != PluginMachineState.STOPPING) {
                 plugin.stop();
             }
-            awaitState(plugin, PluginMachineState.STOPPED, "has still not stopped ten minutes after the stop request");
+            awaitState(plugin, PluginMachineState.STOPPED, "did not stop");
         }
     }
 
     private void awaitState(Plugin plugin, PluginMachineState desired, String timeoutMessage)
             throws RemoteException, InterruptedException {
-        if (!POWER_POLLING.await(() -> plugin.state() == desired)) {
+        if (!RetryPolicy.ofTimeout(TimeLimits.scale(POWER_TIMEOUT), Duration.ofSeconds(1))
+                .await(() -> plugin.state() == desired)) {
             throw new RemoteException(
-                    "The machine " + directory.name() + " " + timeoutMessage + ". Its plugin reports the state "
-                            + plugin.state(),
+                    "The machine " + directory.name() + " " + timeoutMessage + " " + TimeLimits.within(POWER_TIMEOUT)
+                            + ". Its plugin reports the state " + plugin.state(),
                     false);
         }
     }

@@ -56,7 +56,9 @@ final class QemuCommands {
         args.addAll(List.of("-drive", "file=" + escapeCommas(directory.seed()) + ",if=virtio,format=raw,readonly=on"));
         args.addAll(List.of(
                 "-netdev",
-                "user,id=outside" + portForwards(settings.vmSettings().publishedPorts(), sshPort)));
+                "user,id=outside"
+                        + directory.natNetwork().map(range -> ",net=" + range).orElse("")
+                        + portForwards(settings.vmSettings().publishedPorts(), sshPort)));
         args.addAll(List.of("-device", "virtio-net-pci,netdev=outside,mac=" + lan.externalMac()));
         args.addAll(List.of("-netdev", privateNetdev(settings, owner)));
         args.addAll(List.of("-device", "virtio-net-pci,netdev=hosts,mac=" + lan.internalMac()));

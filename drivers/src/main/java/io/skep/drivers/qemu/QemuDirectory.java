@@ -19,6 +19,7 @@ record QemuDirectory(MachineDirectory machineDirectory) {
     static final String HOST_KEY = "host_key";
     static final String AUTHORIZED_KEY = "login";
     static final String PRIVATE_ADDRESS = "private_address";
+    static final String NAT_NETWORK = "nat_network";
     static final String SSH_PORT = "ssh_port";
     static final String SETTINGS = "settings";
 
@@ -39,6 +40,11 @@ record QemuDirectory(MachineDirectory machineDirectory) {
 
     Entries metadata() {
         return machineDirectory.metadata();
+    }
+
+    /** Returns the range of the NAT network, or empty for a machine that was created with QEMU's default and keeps it. */
+    Optional<String> natNetwork() {
+        return Values.textOf(metadata(), NAT_NETWORK);
     }
 
     Optional<HostTag> tag() {

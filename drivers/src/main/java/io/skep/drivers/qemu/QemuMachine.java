@@ -9,11 +9,13 @@ import io.skep.drivers.vm.FreePort;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.drivers.vm.NoCloudSeed;
 import io.skep.drivers.vm.Qcow2;
+import io.skep.drivers.vm.ShutdownWait;
 import io.skep.drivers.vm.VmAddresses;
 import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
  */
 record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
 
-    private static final RetryPolicy SHUTDOWN_WAIT = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Creates a machine without starting it. The completion marker is written last, so a partly created machine does
@@ -44,7 +46,11 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
                 .collect(Collectors.toSet());
         String address =
                 vmSettings.address().orElseGet(() -> VmAddresses.firstFree(vmSettings.subnet(), usedAddresses));
-        Entries metadata = Entries.NONE.with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address));
+        Entries metadata = Entries.NONE
+                .with(QemuDirectory.PRIVATE_ADDRESS, Values.text(address))
+                .with(
+                        QemuDirectory.NAT_NETWORK,
+                        Values.text(vmSettings.natNetwork().toString()));
         QemuDirectory directory = new QemuDirectory(MachineDirectory.create(directories.pathOf(tag), tag, metadata));
         try {
             boolean isQcow2 = Qcow2.isQcow2(image);
@@ -116,20 +122,21 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
         if (!isRunning(directory)) {
             return;
         }
-        site.say("Shutting down " + directory.name());
+
         qemu.sendQmp(directory.socket(), "cont");
         qemu.sendQmp(directory.socket(), "system_powerdown");
-        if (!SHUTDOWN_WAIT.await(() -> !isRunning(directory))) {
+        if (!ShutdownWait.await(site, directory.tag().orElseThrow().name(), () -> !isRunning(directory))) {
             powerOff(directory);
         }
     }
 
     void powerOff(QemuDirectory directory) throws RemoteException, InterruptedException {
         qemu.sendQmp(directory.socket(), "quit");
-        if (!RetryPolicy.ofAttempts(101, Duration.ofMillis(100)).await(() -> !isRunning(directory))) {
+        if (!RetryPolicy.ofTimeout(TimeLimits.scale(EXIT_TIMEOUT), Duration.ofMillis(100))
+                .await(() -> !isRunning(directory))) {
             throw new RemoteException(
-                    "The QEMU process of the machine in " + directory.path()
-                            + " did not exit. See the PID file in that directory",
+                    "The QEMU process of the machine in " + directory.path() + " did not exit "
+                            + TimeLimits.within(EXIT_TIMEOUT) + ". See the PID file in that directory",
                     true);
         }
     }

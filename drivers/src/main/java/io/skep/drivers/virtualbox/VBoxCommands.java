@@ -83,6 +83,7 @@ final class VBoxCommands {
         args.addAll(List.of("--uart1", "0x3F8", "4", "--uart-mode1", "file", console.toString()));
         args.addAll(
                 List.of("--nic1", "nat", "--nic-type1", "virtio", "--mac-address1", withoutColons(lan.externalMac())));
+        args.addAll(List.of("--nat-net1", settings.vmSettings().natNetwork().toString()));
         args.addAll(List.of("--natpf1", forwardingRule(SSH_RULE, sshPort + ":22")));
         settings.vmSettings()
                 .publishedPorts()

@@ -1,5 +1,6 @@
 package io.skep.drivers.virtualbox;
 
+import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
@@ -30,6 +31,8 @@ interface VBoxManage {
                 .filter(line -> line.contains("error: "))
                 .findFirst()
                 .map(line -> line.substring(line.indexOf("error: ") + "error: ".length()))
-                .orElseGet(() -> "exit status " + result.exitCode());
+                .orElseGet(() -> result.exitCode() == LocalProcess.TIMED_OUT
+                        ? result.stderr()
+                        : "exit status " + result.exitCode());
     }
 }

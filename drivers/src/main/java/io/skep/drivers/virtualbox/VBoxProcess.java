@@ -45,6 +45,7 @@ record VBoxProcess(String program, String architecture) implements VBoxManage {
         boolean readOnly = Set.of("list", "showvminfo", "getextradata")
                 .contains(command.args().getFirst());
         return !output.isSuccess()
+                && output.exitCode() != LocalProcess.TIMED_OUT
                 && (stderr.matches("(?s).*(is already locked|while it is locked|lock request pending).*")
                         || (readOnly && !stderr.contains("VBOX_E_OBJECT_NOT_FOUND")));
     }

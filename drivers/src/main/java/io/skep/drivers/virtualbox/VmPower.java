@@ -4,17 +4,14 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.vm.FreePort;
+import io.skep.drivers.vm.ShutdownWait;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.RetryPolicy;
-import java.time.Duration;
 
 /**
  * Controls the power state of a fully created VirtualBox machine: starts, resumes and stops it, and restarts it to
  * apply a new size or SSH key.
  */
 record VmPower(VBoxManage vbox, Site site) {
-
-    private static final RetryPolicy SHUTDOWN_WAIT = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
 
     /**
      * Ensures that the machine is running with the desired size and SSH key. Returns whether it had to be started or
@@ -67,9 +64,12 @@ record VmPower(VBoxManage vbox, Site site) {
         } else if (machine.isOff()) {
             return;
         }
-        site.say("Shutting down " + machine.id());
+
         vbox.runChecked(VBoxCommands.pressPowerButton(id));
-        if (!SHUTDOWN_WAIT.await(() -> VirtualMachines.list(vbox).read(id).isOff())) {
+        if (!ShutdownWait.await(
+                site,
+                machine.tag().orElseThrow().name(),
+                () -> VirtualMachines.list(vbox).read(id).isOff())) {
             vbox.runChecked(VBoxCommands.powerOff(id));
         }
     }

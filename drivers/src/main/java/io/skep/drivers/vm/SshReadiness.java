@@ -3,6 +3,7 @@ package io.skep.drivers.vm;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -23,18 +24,20 @@ public interface SshReadiness {
 
     private static void await(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        if (!RetryPolicy.ofTimeout(timeout, Duration.ofSeconds(1)).await(() -> sendsBanner(endpoint))) {
+        if (!RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
+                .await(() -> sendsBanner(endpoint))) {
             throw new RemoteException(
-                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":"
-                            + endpoint.port() + " within " + timeout.toMinutes() + " minutes of starting the host",
-                    true);
+                            "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":"
+                                    + endpoint.port() + " " + TimeLimits.within(timeout),
+                            true)
+                    .advising(TimeLimits.raise());
         }
     }
 
     private static boolean sendsBanner(Endpoint endpoint) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.address(), endpoint.port()), 5000);
-            socket.setSoTimeout(5000);
+            socket.setSoTimeout((int) TimeLimits.scale(Duration.ofSeconds(5)).toMillis());
             return new String(socket.getInputStream().readNBytes(4), StandardCharsets.US_ASCII).equals("SSH-");
         } catch (IOException e) {
             return false;

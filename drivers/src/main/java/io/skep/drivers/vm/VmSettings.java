@@ -107,6 +107,16 @@ public record VmSettings(
         return problems;
     }
 
+    /**
+     * Returns the range of a new machine's NAT network. The hypervisors' own default, 10.0.2.0/24, is one that Swarm
+     * gives to an overlay network. These ranges are reserved for documentation (RFC 5737), so no address pool or real
+     * network should contain them.
+     */
+    public Cidr natNetwork() {
+        Cidr first = Cidr.parse("198.51.100.0/24").orElseThrow();
+        return first.overlaps(subnet) ? Cidr.parse("203.0.113.0/24").orElseThrow() : first;
+    }
+
     /** Returns the network interface configuration of a machine with the given address in the subnet. */
     public NoCloudSeed.NetworkConfig networkConfig(String address) {
         return new NoCloudSeed.NetworkConfig(

@@ -6,7 +6,9 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.contract.Sites;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -92,13 +94,37 @@ class QemuDriverTest extends PoweredContract {
                                 + "/qmp,server=on,wait=off -serial file:" + home + "/console.log"
                                 + " -drive file=" + home + "/disk.qcow2,if=virtio,format=qcow2"
                                 + " -drive file=" + home + "/seed.iso,if=virtio,format=raw,readonly=on"
-                                + " -netdev user,id=outside,hostfwd=tcp:127.0.0.1:" + port + "-:22"
+                                + " -netdev user,id=outside,net=198.51.100.0/24,hostfwd=tcp:127.0.0.1:" + port + "-:22"
                                 + ",hostfwd=tcp::8080-:80,hostfwd=udp::53-:53"
                                 + " -device virtio-net-pci,netdev=outside,mac=06:53:c0:a8:5e:0b"
                                 + " -netdev socket,id=hosts,mcast=239.83.")
                 .endsWith(",localaddr=127.0.0.1 -device virtio-net-pci,netdev=hosts,mac=02:53:c0:a8:5e:0b"
                         + " -device virtio-rng-pci");
         assertThat(Files.getPosixFilePermissions(Path.of(home, "seed.iso"))).hasSize(2);
+    }
+
+    @Test
+    void a_machine_that_has_the_default_nat_network_keeps_running_and_keeps_that_network() throws Exception {
+        Path home = Path.of(create("alpha", Map.of()).id());
+        Path metadata = home.resolve("skep.json");
+        Files.writeString(metadata, Files.readString(metadata).replaceFirst("\"nat_network\": ?\"[^\"]*\",", ""));
+        int commands = qemu.commandLines.size();
+
+        assertThat(create("alpha", Map.of()).ready()).isTrue();
+        assertThat(qemu.commandLines).hasSize(commands + 1).endsWith("cont");
+
+        create("alpha", Map.of("cpus", Values.number(2)));
+        assertThat(qemu.commandLines.getLast()).contains(" -smp 2 ", " user,id=outside,hostfwd=");
+    }
+
+    @Test
+    void a_shutdown_names_the_host() throws Exception {
+        create("alpha", Map.of());
+        Sites sites = sites();
+
+        ((PowerControl) driver()).setPower(sites.site(settings()), sites.tag("alpha"), PowerControl.Power.OFF);
+
+        assertThat(sites.lines).endsWith("Shutting down host alpha");
     }
 
     @Test

@@ -50,7 +50,7 @@ class VBoxCommandsTest {
                 .isEqualTo("VBoxManage modifyvm ID --rtc-use-utc on --graphicscontroller vmsvga --vram 16"
                         + " --audio-enabled off --uart1 0x3F8 4 --uart-mode1 file /vms/shop-charlie/console.log"
                         + " --nic1 nat --nic-type1 virtio --mac-address1 0653c0a85e0b"
-                        + " --natpf1 ssh,tcp,127.0.0.1,22222,,22"
+                        + " --nat-net1 198.51.100.0/24 --natpf1 ssh,tcp,127.0.0.1,22222,,22"
                         + " --nic2 intnet --intnet2 skep-shop --nic-type2 virtio --mac-address2 0253c0a85e0b");
         assertThat(VBoxCommands.addStorageController("ID"))
                 .hasToString("VBoxManage storagectl ID --name disks --add virtio --controller VirtIO --bootable on");
@@ -64,6 +64,12 @@ class VBoxCommandsTest {
                 .contains(" --natpf1 port-8080-80,tcp,,8080,,80 --natpf1 port-53-53-udp,udp,,53,,53 ")
                 .contains(" --nic2 hostonly --host-only-adapter2 vboxnet0 ")
                 .doesNotContain("intnet");
+    }
+
+    @Test
+    void the_nat_network_avoids_the_subnet_of_the_hosts() {
+        assertThat(configureHardware(Map.of("subnet", Values.text("198.51.100.0/25"))))
+                .contains(" --nat-net1 203.0.113.0/24 ");
     }
 
     @Test

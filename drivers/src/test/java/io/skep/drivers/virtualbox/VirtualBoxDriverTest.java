@@ -7,7 +7,9 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.contract.Sites;
 import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -91,6 +93,16 @@ class VirtualBoxDriverTest extends PoweredContract {
                         .map(Attribute::name)
                         .filter(name -> !name.equals("checksum")))
                 .containsExactlyInAnyOrderElementsOf(driver().restartedBy());
+    }
+
+    @Test
+    void a_shutdown_names_the_host() throws Exception {
+        create("alpha", Map.of());
+        Sites sites = sites();
+
+        ((PowerControl) driver()).setPower(sites.site(settings()), sites.tag("alpha"), PowerControl.Power.OFF);
+
+        assertThat(sites.lines).endsWith("Shutting down host alpha");
     }
 
     @Test

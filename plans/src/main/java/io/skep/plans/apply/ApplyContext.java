@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,11 +64,11 @@ public interface ApplyContext extends ReadContext {
     void sleep(Duration duration) throws InterruptedException;
 
     /**
-     * Returns a backoff that waits {@code delay} between attempts until the timeout expires. It uses this context's
-     * clock.
+     * Returns a backoff that waits {@code delay} between attempts until the timeout, as {@link TimeLimits} raises it,
+     * expires. It uses this context's clock.
      */
     default Backoff backoff(Duration timeout, Duration delay) {
-        return RetryPolicy.ofTimeout(timeout, delay).start(this::now, this::sleep);
+        return RetryPolicy.ofTimeout(TimeLimits.scale(timeout), delay).start(this::now, this::sleep);
     }
 
     /**
@@ -93,7 +94,7 @@ public interface ApplyContext extends ReadContext {
                 lastError = error;
             }
         } while (backoff.awaitNext());
-        String timedOut = failure + " within " + timeout.toSeconds() + " s";
+        String timedOut = failure + " " + TimeLimits.within(timeout);
         if (lastError == null) {
             throw new RemoteException(timedOut, true);
         }

@@ -7,6 +7,7 @@ import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -106,7 +107,7 @@ public record RunHook(Address address, Address hook, String event, String reason
                         List.of("sh", "-s"),
                         Optional.of(context.directory()),
                         Optional.of(script),
-                        timeout,
+                        TimeLimits.exactly(timeout),
                         output,
                         output)
                 .run()

@@ -2,6 +2,7 @@ package io.skep.plans.local;
 
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.retry.TimeLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,8 @@ import java.util.function.Consumer;
  * @param args the program and its arguments
  * @param directory the working directory; empty for skep's own
  * @param input the standard input; empty for none
- * @param timeout the time after which the program is terminated; the exit status is then 124, as with timeout(1)
+ * @param timeout the time, which {@link TimeLimits} raises, after which the program is terminated; the exit status is
+ *     then 124, as with timeout(1)
  * @param onStdout receives each line of standard output as it arrives
  * @param onStderr receives each line of standard error as it arrives
  */
@@ -36,6 +38,9 @@ public record LocalProcess(
         Duration timeout,
         Consumer<String> onStdout,
         Consumer<String> onStderr) {
+
+    /** The exit status of a program that was terminated at its time limit. */
+    public static final int TIMED_OUT = 124;
 
     private static final Duration PIPE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -76,8 +81,9 @@ public record LocalProcess(
             OutputReader stdout = OutputReader.start(process.getInputStream(), onStdout);
             OutputReader stderr = OutputReader.start(process.getErrorStream(), onStderr);
             InputWriter stdin = InputWriter.start(process.getOutputStream(), input.orElse(new byte[0]));
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new CommandResult(124, "", args.getFirst() + " timed out after " + timeout.toSeconds() + " s");
+            if (!process.waitFor(TimeLimits.scale(timeout).toMillis(), TimeUnit.MILLISECONDS)) {
+                return new CommandResult(
+                        TIMED_OUT, "", args.getFirst() + " did not finish " + TimeLimits.within(timeout));
             }
             int exitCode = process.exitValue();
             if (exitCode == 0 && !stdin.isFullyWritten()) {

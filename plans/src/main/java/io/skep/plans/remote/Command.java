@@ -13,11 +13,12 @@ import java.util.stream.Stream;
  * @param line the rendered POSIX shell command line
  * @param mutates whether the command may modify the host; only read-only commands may run during planning
  * @param input the standard input, which is never displayed
- * @param timeout how long to wait for the command
+ * @param timeout how long to wait for the command, unless the user has raised the time limits
  */
 public record Command(String line, boolean mutates, Optional<byte[]> input, Duration timeout) {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_DESCRIPTION = 100;
     private static final String SAFE_CHARACTERS =
             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:=@%+,";
 
@@ -69,6 +70,14 @@ public record Command(String line, boolean mutates, Optional<byte[]> input, Dura
     /** Quotes the arguments for a POSIX shell and joins them with spaces. */
     public static String quoteAll(List<String> args) {
         return args.stream().map(Command::quote).collect(Collectors.joining(" "));
+    }
+
+    /** Returns what an error calls a command line: a short one as it is, but never the text of a script. */
+    public static String describe(String line) {
+        if (line.contains("\n") || line.contains("sh -c ")) {
+            return "a shell script";
+        }
+        return line.length() <= MAX_DESCRIPTION ? line : line.substring(0, MAX_DESCRIPTION) + "...";
     }
 
     private Command join(String operator, Command next) {

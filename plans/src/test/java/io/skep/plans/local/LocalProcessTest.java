@@ -52,7 +52,7 @@ class LocalProcessTest {
         CommandResult output = LocalProcess.quiet(List.of("sleep", "60"), Duration.ofMillis(50))
                 .run();
         assertThat(output.exitCode()).isEqualTo(124);
-        assertThat(output.stderr()).contains("sleep timed out");
+        assertThat(output.stderr()).contains("sleep did not finish within", "SKEP_TIMEOUT_FACTOR");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.engine.daemon.Rootless;
 import java.time.Duration;
 
@@ -42,7 +43,8 @@ public final class AuditProbe {
             "ports":{{json .NetworkSettings.Ports}},\
             "host":{{json .HostConfig}}}""";
 
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            TimeLimits.scaleScript("""
             file() { [ ! -e "$1" ] || stat -L -c 'file %%a %%U:%%G %%n' "$1"; }
             place() { [ ! -e "$2" ] || { echo "place $1 $2"; file "$2"; }; }
             info=
@@ -104,7 +106,7 @@ public final class AuditProbe {
               grep -oE '[0-9a-f]{64}' "/proc/$process/cgroup" 2> /dev/null
             done | sort -u | sed 's/^/sshd /'
             exit 0
-            """.formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT, CONTAINER_FORMAT);
+            """).formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT, CONTAINER_FORMAT);
 
     /** The command that runs the probe on a host. */
     static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT).withTimeout(Duration.ofSeconds(90));

@@ -5,11 +5,13 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.facts.HostFacts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +37,7 @@ import java.util.function.Supplier;
 record CheckedHost(
         String name, ReadOnlyConnection connection, HostInspection inspection, List<Finding> installProblems) {
 
-    private static final int TIMEOUT_SECONDS = 60;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * Inspects hosts concurrently. Hosts that are unreachable or time out are omitted, because the steps on those hosts
@@ -57,7 +59,8 @@ record CheckedHost(
         TreeMap<Address, CheckedHost> results = new TreeMap<>();
         ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            List<Future<CheckedHost>> futures = executor.invokeAll(tasks, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            List<Future<CheckedHost>> futures =
+                    executor.invokeAll(tasks, TimeLimits.scale(TIMEOUT).toSeconds(), TimeUnit.SECONDS);
             for (int index = 0; index < addresses.size(); index++) {
                 collectResult(results, addresses.get(index), futures.get(index));
             }

@@ -5,6 +5,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,8 @@ public final class ContainerNetworking {
      * The check script. It skips a rootless engine, which has its own network namespace. It supports both iptables
      * backends and nftables.
      */
-    public static final Command COMMAND = Command.readOnly("sh", "-c", """
+    public static final Command COMMAND =
+            Command.readOnly("sh", "-c", TimeLimits.scaleScript("""
         [ ! -e /etc/docker/skep-rootless ] || exit 0
         [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
         bridges=$(timeout 20 docker -H unix:///var/run/docker.sock network inspect bridge docker_gwbridge \\
@@ -38,7 +40,7 @@ public final class ContainerNetworking {
         for chain in PREROUTING FORWARD; do
           echo "$rules" | grep -q -- "^-A $chain .*-j DOCKER" || echo "Docker's iptables rules are missing from $chain"
         done
-        """).withTimeout(Duration.ofSeconds(40));
+        """)).withTimeout(Duration.ofSeconds(40));
 
     private ContainerNetworking() {}
 

@@ -4,6 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.engine.daemon.Rootless;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ public final class HostInspector {
             node {{.Swarm.NodeAddr}}
             swarm {{.Swarm.LocalNodeState}} {{.Swarm.Error}}""";
 
-    private static final String SCRIPT = """
+    private static final String SCRIPT = TimeLimits.scaleScript("""
             echo "clock $(date +%%s%%3N)"
             info=
             if %s; then
@@ -71,7 +72,7 @@ public final class HostInspector {
             timeout 5 getent ahosts registry-1.docker.io > /dev/null || echo "names no"
             ip -4 route show | sed 's/^/route /'
             ip -o -4 addr show | sed 's/.* inet \\([^ ]*\\).*/address \\1/'
-            """.formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT);
+            """).formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 

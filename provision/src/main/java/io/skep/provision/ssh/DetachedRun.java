@@ -5,6 +5,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -49,7 +50,7 @@ final class DetachedRun {
 
     /** Takes one remote command if the connection holds and the command succeeds. */
     CommandResult runToCompletion() throws RemoteException, InterruptedException {
-        long deadline = System.nanoTime() + command.timeout().toNanos();
+        long deadline = System.nanoTime() + TimeLimits.scale(command.timeout()).toNanos();
         Backoff reattachments = REATTACHMENTS.start();
         do {
             String report = follow(deadline);
@@ -63,7 +64,8 @@ final class DetachedRun {
                                         + report.substring(0, state.start()).strip(),
                                 false);
                     case "waiting" ->
-                        throw new RemoteException("a command did not start on " + host + ": " + command, true);
+                        throw new RemoteException(
+                                "a command did not start on " + host + ": " + Command.describe(command.line()), true);
                     case "broken" -> throw handleInterrupted();
                     default ->
                         throw new RemoteException(
@@ -73,21 +75,26 @@ final class DetachedRun {
             // The command keeps running. This reconnects, or reports why it cannot.
             runScript("true");
         } while (reattachments.awaitNext());
-        throw new RemoteException("the connection to " + host + " keeps breaking while running: " + command, true);
+        throw new RemoteException(
+                "the connection to " + host + " keeps breaking while running: " + Command.describe(command.line()),
+                true);
     }
 
     /** Streams the output and returns the script's standard error, or an empty string if the connection was lost. */
     private String follow(long deadline) throws RemoteException, InterruptedException {
         Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
         if (!remaining.isPositive()) {
-            throw RemoteException.stillOpen("a command on " + host + " did not finish within "
-                    + command.timeout().toSeconds() + " s and is still running. The next apply reattaches to it");
+            throw RemoteException.stillOpen(
+                            "a command on " + host + " did not finish " + TimeLimits.within(command.timeout())
+                                    + " and is still running. The next apply reattaches to it")
+                    .advising(TimeLimits.raise());
         }
         // Only output proves that the command has started. Starting it again is harmless.
         long received = output.byteCount();
         String script = received == 0 ? scripts.startAndFollow(command) : scripts.follow(received);
         try {
-            return shell.run(command.line(), script, output, remaining).stderr();
+            return shell.run(command.line(), script, output, TimeLimits.exactly(remaining))
+                    .stderr();
         } catch (RemoteException e) {
             if (!e.retryable() && System.nanoTime() < deadline) {
                 throw e;
@@ -111,7 +118,9 @@ final class DetachedRun {
     private RemoteException handleInterrupted() throws RemoteException, InterruptedException {
         runScript(scripts.moveAside());
         return new RemoteException(
-                "a command on " + host + " was interrupted before it finished, possibly by a reboot: " + command, true);
+                "a command on " + host + " was interrupted before it finished, possibly by a reboot: "
+                        + Command.describe(command.line()),
+                true);
     }
 
     private void runScript(String script) throws RemoteException, InterruptedException {

@@ -1,7 +1,9 @@
 package io.skep.provision.ssh;
 
 import io.skep.plans.log.DebugLog;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.ssh.transport.LinkLostException;
 import io.skep.provision.ssh.transport.SessionSlot;
 import java.io.ByteArrayOutputStream;
@@ -64,7 +66,7 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
 
     private RemoteExecResult execute(SessionSlot slot, OutputStream err)
             throws LinkLostException, RemoteException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long deadline = System.nanoTime() + TimeLimits.scale(timeout).toNanos();
         Session.Command command = slot.exec(line);
         StreamPump stdinPump = StreamPump.start(() -> sendInput(command));
         PreambleFilter stdout = new PreambleFilter(command.getInputStream());
@@ -72,8 +74,9 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
         StreamPump stdoutPump = StreamPump.start(stdout, out);
         StreamPump stderrPump = StreamPump.start(stderr, err);
         if (!stdoutPump.await(remaining(deadline)) || !stderrPump.await(remaining(deadline))) {
-            throw RemoteException.stillOpen(
-                    "a command on " + host + " did not finish within " + timeout.toSeconds() + " s: " + displayName);
+            throw RemoteException.stillOpen("a command on " + host + " did not finish " + TimeLimits.within(timeout)
+                            + ": " + Command.describe(displayName))
+                    .advising(TimeLimits.raise());
         }
         Optional<Integer> exit = awaitExitStatus(command);
         if (exit.isEmpty()) {
@@ -95,7 +98,7 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
 
     private static Optional<Integer> awaitExitStatus(Session.Command command) {
         try {
-            command.join(EXIT_STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            command.join(TimeLimits.scale(EXIT_STATUS_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ConnectionException e) {
             // Only the arrival of an exit status before the connection broke matters.
             System.getLogger(RemoteExec.class.getName())

@@ -259,7 +259,8 @@ final class SshConnection implements Connection {
     }
 
     private RemoteException connectionLost(String displayName, LinkLostException e) {
-        return new RemoteException("the connection to " + host + " was lost while running: " + displayName, true, e);
+        return new RemoteException(
+                "the connection to " + host + " was lost while running: " + Command.describe(displayName), true, e);
     }
 
     private void requireSuccess(String failure, CommandResult result) throws RemoteException {

@@ -31,6 +31,8 @@ public final class FakeHost implements Connection {
     private final Map<String, CommandResult> detached = new ConcurrentHashMap<>();
     private volatile String unreachableReason = "";
 
+    private volatile Optional<String> hangingLine = Optional.empty();
+
     private record Stub(String fragment, Supplier<CommandResult> output) {}
 
     /** Stubs the result of commands whose line contains the fragment. The most recent matching stub wins. */
@@ -52,6 +54,11 @@ public final class FakeHost implements Connection {
     /** Makes the host unreachable with the error {@code reason}. An empty string makes it reachable again. */
     public void setUnreachable(String reason) {
         unreachableReason = reason;
+    }
+
+    /** Makes a command outlast its time limit. */
+    public void hang(Command command) {
+        hangingLine = Optional.of(command.line());
     }
 
     /** Adds a file to the host. */
@@ -90,6 +97,9 @@ public final class FakeHost implements Connection {
     public CommandResult run(Command command) throws RemoteException {
         if (command.mutates()) {
             changes.add(command.line());
+        }
+        if (hangingLine.equals(Optional.of(command.line()))) {
+            throw RemoteException.stillOpen("a command did not finish");
         }
         return respond(command);
     }

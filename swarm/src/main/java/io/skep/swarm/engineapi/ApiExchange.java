@@ -4,6 +4,7 @@ import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
+import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -64,7 +65,7 @@ final class ApiExchange {
                 }
             } catch (TimeoutException e) {
                 throw new RemoteException(
-                        host + ": the engine did not respond to " + request + " within " + timeout.toSeconds() + " s",
+                        host + ": the engine did not respond to " + request + " " + TimeLimits.within(timeout),
                         true,
                         e);
             } catch (IOException e) {
@@ -99,7 +100,7 @@ final class ApiExchange {
             FutureTask<T> task = new FutureTask<>(() -> execute(handler));
             Thread.startVirtualThread(task);
             try {
-                return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                return task.get(TimeLimits.scale(timeout).toMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
                 switch (Objects.requireNonNullElse(e.getCause(), e)) {
                     case IOException cause -> throw cause;

@@ -9,6 +9,7 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -44,10 +45,11 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         }
         List<String> command =
                 List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
-        String lines = RetryPolicy.ofTimeout(BOOT_TIMEOUT, POLL_INTERVAL)
+        String lines = RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL)
                 .poll(() -> Optional.of(scan(command)).filter(keys -> !keys.isEmpty()))
                 .orElseThrow(() -> MachineError.failed("no SSH server responds at " + access.address() + " port "
-                        + access.port() + ". Check that the machine is running and that its SSH port is open."));
+                        + access.port() + " " + TimeLimits.within(BOOT_TIMEOUT)
+                        + ". Check that the machine is running and that its SSH port is open."));
         context.store().write(file(), lines + "\n");
     }
 

@@ -11,6 +11,7 @@ import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,8 +166,8 @@ public final class MachineLifecycle {
         URI engineUrl = URI.create(client.url(machine));
         await(
                 () -> TcpPortCheck.isOpen(engineUrl.getHost(), engineUrl.getPort()),
-                "is running, but no Docker Engine is listening at " + engineUrl + ". To provision the machine, run: "
-                        + context.program() + " provision " + machine.name());
+                "is running, but no Docker Engine is listening at " + engineUrl + " " + TimeLimits.within(BOOT_TIMEOUT)
+                        + ". To provision the machine, run: " + context.program() + " provision " + machine.name());
     }
 
     private void rebootOverSsh() throws InterruptedException {
@@ -175,7 +176,7 @@ public final class MachineLifecycle {
         Thread.sleep(POLL_INTERVAL.multipliedBy(3));
         await(
                 () -> state() == MachineState.RUNNING && engineAcceptsClient(),
-                "did not come back within " + BOOT_TIMEOUT.toMinutes() + " minutes.");
+                "did not come back " + TimeLimits.within(BOOT_TIMEOUT) + ".");
     }
 
     private boolean engineAcceptsClient() {
@@ -188,7 +189,8 @@ public final class MachineLifecycle {
     }
 
     private void await(BooleanSupplier condition, String timeoutMessage) throws InterruptedException {
-        if (!RetryPolicy.ofTimeout(BOOT_TIMEOUT, POLL_INTERVAL).await(condition::getAsBoolean)) {
+        if (!RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL)
+                .await(condition::getAsBoolean)) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" " + timeoutMessage);
         }
     }

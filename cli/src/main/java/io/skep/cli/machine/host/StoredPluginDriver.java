@@ -17,6 +17,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
@@ -259,10 +260,11 @@ record StoredPluginDriver(
     /** Waits for a power state, then saves the plugin's state. */
     private void awaitPowerState(Plugin plugin, Plugin.PluginMachineState desired)
             throws RemoteException, InterruptedException {
-        if (!RetryPolicy.ofTimeout(POWER_TIMEOUT, POLL_INTERVAL).await(() -> plugin.state() == desired)) {
+        if (!RetryPolicy.ofTimeout(TimeLimits.scale(POWER_TIMEOUT), POLL_INTERVAL)
+                .await(() -> plugin.state() == desired)) {
             throw new RemoteException(
-                    "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " after "
-                            + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: "
+                    "Machine \"" + machine.name() + "\" is not " + MachineState.of(desired) + " "
+                            + TimeLimits.within(POWER_TIMEOUT) + ". Its plugin reports: "
                             + MachineState.of(plugin.state()),
                     false);
         }

@@ -1,5 +1,6 @@
 package io.skep.cli.machine.host;
 
+import io.skep.plans.retry.TimeLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param key the client's private key file
  */
 public record TlsEngineClient(String authority, Path caCertificate, Path certificate, Path key) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = TimeLimits.scale(Duration.ofSeconds(20));
     private static final String PKCS1_LABEL = "RSA PRIVATE KEY";
 
     /** Performs a TLS handshake, which verifies that each side accepts the other's certificate. */

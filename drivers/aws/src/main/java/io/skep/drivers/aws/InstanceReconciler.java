@@ -40,7 +40,7 @@ record InstanceReconciler(Ec2Region region, HostTag tag, Site site) {
     void start(Instance instance) throws RemoteException, InterruptedException {
         String id = instance.instanceId();
         if (instance.state().name() == InstanceStateName.STOPPING) {
-            site.say("Waiting for instance " + id + " to stop");
+            site.say("Waiting for host " + tag.name() + " to stop");
             new InstanceWaiter(region, tag).awaitStopped(id);
         }
         if (instance.state().name() == InstanceStateName.STOPPING

@@ -11,6 +11,7 @@ import io.skep.drivers.SshKey;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
@@ -126,13 +127,13 @@ final class InstanceLifecycle {
         }
         site.say("Waiting for the first boot of " + instance.getName());
         String expectedHostKey = metadata.get(InstanceMetadata.HOST_KEY);
-        Instant deadline = clock.now().plus(TIMEOUT);
+        Instant deadline = clock.now().plus(TimeLimits.scale(TIMEOUT));
         Map<String, String> attributes = instances.api().getGuestAttributes(instance);
         while (!attributes.getOrDefault(StartupScript.COMPLETION_ATTRIBUTE, "").equals(expectedHostKey)) {
             if (clock.now().isAfter(deadline)) {
                 throw new RemoteException(
-                        "Host " + tag.name() + " did not report the end of its first boot within " + TIMEOUT.toMinutes()
-                                + " minutes. The host needs Google's guest agent, and guest attributes must be allowed."
+                        "Host " + tag.name() + " did not report the end of its first boot " + TimeLimits.within(TIMEOUT)
+                                + ". The host needs Google's guest agent, and guest attributes must be allowed."
                                 + " To see its boot log, run `gcloud compute instances get-serial-port-output "
                                 + instance.getName() + " --project "
                                 + instances.api().project() + "`.",

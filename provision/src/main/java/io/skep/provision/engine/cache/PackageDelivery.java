@@ -2,6 +2,7 @@ package io.skep.provision.engine.cache;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.bundle.BundlePart;
 import io.skep.provision.engine.cache.PendingDownloads.PackageFile;
 import io.skep.provision.engine.daemon.EngineFiles;
@@ -101,7 +102,7 @@ public final class PackageDelivery {
         Duration limit = Collections.min(List.of(pending.mirrorTime(SAMPLE_BYTES), LONGEST_SAMPLE));
         try {
             return host.connection()
-                    .query(RECEIVE_SAMPLE.withInput(new byte[SAMPLE_BYTES]).withTimeout(limit))
+                    .query(RECEIVE_SAMPLE.withInput(new byte[SAMPLE_BYTES]).withTimeout(TimeLimits.exactly(limit)))
                     .isSuccess();
         } catch (RemoteException _) {
             // The sample timed out. If the connection is broken instead, the installation reports that.

@@ -3,6 +3,7 @@ package io.skep.provision.engine.daemon;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public final class ContainerCheck {
     /** The exit status if the check could not run, which says nothing about the engine. */
     private static final int INCONCLUSIVE = 3;
 
-    private static final String SCRIPT = """
+    private static final String SCRIPT = TimeLimits.scaleScript("""
             name=skep-container-check
             export DOCKER_CONTENT_TRUST=0
             for program in tar ldd; do
@@ -38,7 +39,7 @@ public final class ContainerCheck {
             echo "${said:-the container failed or timed out with exit status $?}"
             case $said in *'authorization denied by plugin'*) exit 3 ;; esac
             exit 1
-            """;
+            """);
 
     public static final Command COMMAND = command(List.of());
 

@@ -4,6 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -28,14 +29,14 @@ public final class DaemonValidation {
      * Reads two lines from standard input: the candidate, then the candidate with the invalid log level. Standard input
      * keeps secrets out of argument lists.
      */
-    public static final Command COMMAND = Command.readOnly("sh", "-c", """
+    public static final Command COMMAND = Command.readOnly("sh", "-c", TimeLimits.scaleScript("""
             IFS= read -r candidate && IFS= read -r aborting || exit 2
             if dockerd --help | grep -q -- '--validate'; then
               printf '%s' "$candidate" | timeout 30 dockerd --validate --config-file /dev/stdin 2>&1
             else
               printf '%s' "$aborting" | timeout 30 dockerd --config-file /dev/stdin 2>&1
             fi
-            """);
+            """));
 
     private static final Set<String> LOG_LEVELS =
             Set.of("", "trace", "debug", "info", "warn", "warning", "error", "fatal", "panic");

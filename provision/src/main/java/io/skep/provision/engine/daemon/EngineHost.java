@@ -3,14 +3,18 @@ package io.skep.provision.engine.daemon;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,6 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param name the host's name, for messages
  */
 public record EngineHost(ApplyContext context, Address engine, Connection connection, String name) {
+
+    /** The restart scripts exit alike when the engine fails and when they give up on it, which takes at least this long. */
+    private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(30);
 
     public static EngineHost of(ApplyContext context, Address engine) throws RemoteException, InterruptedException {
         Address host = engine.as("host");
@@ -96,7 +103,13 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         if (Rootless.isRequested(spec) && dataRoot.isPresent()) {
             EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(dataRoot.get())));
         }
-        CommandResult output = connection.run(reopenSockets ? service.reopen() : service.restart());
+        Instant start = context.now();
+        CommandResult output = runRestart(reopenSockets ? service.reopen() : service.restart());
+        Duration waited = Duration.between(start, context.now());
+        if (!output.isSuccess() && waited.compareTo(TimeLimits.scale(SHORTEST_START_LIMIT)) >= 0) {
+            return Optional.of("it was not up after " + waited.toSeconds() + " s " + TimeLimits.HINT + ". Its log: "
+                    + readFailureLog());
+        }
         if (!output.isSuccess() && !output.stdout().isBlank()) {
             return Optional.of(
                     "its socket could not be opened: " + output.stdout().strip());
@@ -110,6 +123,24 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
             return refusal.isPresent() ? refusal : Optional.of(readFailureLog());
         }
         return checkHealth(readStatus(), spec);
+    }
+
+    private CommandResult runRestart(Command restart) throws RemoteException, InterruptedException {
+        try {
+            return connection.run(restart);
+        } catch (RemoteException e) {
+            if (e.retryable() || !e.open()) {
+                throw e;
+            }
+            throw RemoteException.stillOpen(
+                            name + ": Docker Engine did not start " + TimeLimits.within(restart.timeout())
+                                    + ". It may still be starting",
+                            e)
+                    .advising(
+                            NextStep.manual(
+                                    "Read the engine's log on " + name + "; with systemd, run `journalctl -u docker`."),
+                            TimeLimits.raise());
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,7 +22,7 @@ public final class EngineService {
             dockerd --validate --config-file %1$s 2>&1
             """.formatted(EngineFiles.DAEMON_JSON));
 
-    private static final String RESTART_SCRIPT = """
+    private static final String RESTART_SCRIPT = TimeLimits.scaleScript("""
             systemctl daemon-reload
             systemctl is-enabled --quiet docker.service || systemctl enable --quiet docker.service
             systemctl reset-failed docker.service docker.socket containerd.service 2> /dev/null
@@ -32,7 +33,7 @@ public final class EngineService {
               sleep 0.5
             done
             exit 1
-            """;
+            """);
 
     /**
      * Starts or restarts the engine and waits until it responds. Also enables it at boot, which only Debian's packages
@@ -45,15 +46,15 @@ public final class EngineService {
      * Like {@link #RESTART}, but also reopens the sockets at their configured addresses. It stops the service first,
      * because systemd does not open the socket of a running service.
      */
-    public static final Command REOPEN =
-            Command.mutating("sh", "-c", """
+    public static final Command REOPEN = Command.mutating("sh", "-c", TimeLimits.scaleScript("""
             systemctl daemon-reload
             timeout 180 systemctl stop docker.service docker.socket || exit 1
             if ! systemctl start docker.socket; then
               journalctl -u docker.socket -n 5 --no-pager -o cat
               exit 1
             fi
-            """ + RESTART_SCRIPT).withTimeout(TIMEOUT);
+            """) + RESTART_SCRIPT)
+            .withTimeout(TIMEOUT);
 
     /** Reloads {@code daemon.json} and waits for the engine's reload event. Fails if the event does not arrive. */
     public static final Command RELOAD = reloadCommand("systemctl reload docker.service");
@@ -69,13 +70,14 @@ public final class EngineService {
 
     /** Returns a command like {@link #RELOAD} that triggers the reload with the given shell script. */
     static Command reloadCommand(String triggerScript) {
-        return Command.mutating("sh", "-c", "since=$(date +%s.%N)\n" + triggerScript + " || exit 1\n" + """
+        return Command.mutating(
+                "sh", "-c", TimeLimits.scaleScript("since=$(date +%s.%N)\n" + triggerScript + " || exit 1\n" + """
                 for try in $(seq 1 50); do
                   [ -z "$(docker events --since "$since" --until "$(date +%s.%N)" --filter type=daemon --filter event=reload)" ] || exit 0
                   sleep 0.2
                 done
                 exit 1
-                """);
+                """));
     }
 
     /** Returns up to three lines of the journal that explain why the engine did not start. */

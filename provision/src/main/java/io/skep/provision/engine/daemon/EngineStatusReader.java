@@ -4,6 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.engine.daemon.EngineStatus.Running;
 import io.skep.provision.engine.spec.JsonValues;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class EngineStatusReader {
             fi
             """.formatted(EngineFiles.BACKUP_DIRECTORY, Rootless.SAFE_TO_QUERY, INFO_FORMAT);
 
-    public static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT);
+    public static final Command COMMAND = Command.readOnly("sh", "-c", TimeLimits.scaleScript(SCRIPT));
 
     private static final Pattern BINARY_VERSION = Pattern.compile("Docker version ([^ ,]+)");
 

@@ -1,6 +1,7 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
 
 /**
@@ -59,13 +60,15 @@ public final class RootlessService {
      * Restarts the engine. The user gets a copy of the environment drop-in, because only root can read the original.
      */
     private static final Command RESTART = Command.mutating(
-                    "sh", "-c", MARKER_USER_VARIABLES + """
+                    "sh",
+                    "-c",
+                    MARKER_USER_VARIABLES + TimeLimits.scaleScript("""
             systemctl start "user@$uid.service" || exit 1
             cat %s 2> /dev/null | $own sh -c 'umask 077; mkdir -p "$1" && cat > "$1/skep.conf"' sh "$unit.d" || exit 1
             $own systemctl --user daemon-reload
             $own systemctl --user reset-failed docker.service 2> /dev/null
             timeout 180 $own systemctl --user restart docker.service || exit 1
-            """.formatted(EngineFiles.DROP_IN))
+            """).formatted(EngineFiles.DROP_IN))
             .withTimeout(TIMEOUT);
 
     private static final Command RELOAD =

@@ -1,6 +1,7 @@
 package io.skep.provision.engine.daemon;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
 
@@ -20,7 +21,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
      * Reloads the engine with SIGHUP. Not every {@code date} supports fractions of a second, so it first sleeps for a
      * second to exclude earlier events.
      */
-    private static final Command RELOAD = Command.mutating("sh", "-c", """
+    private static final Command RELOAD = Command.mutating("sh", "-c", TimeLimits.scaleScript("""
             sleep 1
             since=$(date +%s)
             kill -HUP "$(cat /var/run/docker.pid)" || exit 1
@@ -29,7 +30,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
               sleep 0.2
             done
             exit 1
-            """);
+            """));
 
     private static final Command LOG = Command.readOnly("tail", "-n", "60", "/var/log/docker.log");
 
@@ -57,7 +58,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
      * fails if the old process survives, because it would respond with its old settings.
      */
     private static ServiceControl forInitScript(String program, String enableAtBoot) {
-        String script = """
+        String script = TimeLimits.scaleScript("""
                 %2$s > /dev/null 2>&1
                 old=$(cat /var/run/docker.pid 2> /dev/null)
                 %1$s stop < /dev/null > /dev/null 2>&1
@@ -69,7 +70,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
                   pidof dockerd > /dev/null || exit 1
                 done
                 exit 1
-                """.formatted(program + " docker", enableAtBoot);
+                """).formatted(program + " docker", enableAtBoot);
         Command restart = Command.mutating("sh", "-c", script).withTimeout(TIMEOUT);
         return new ServiceControl(restart, restart, RELOAD, Command.mutating(program, "docker", "stop"), LOG);
     }

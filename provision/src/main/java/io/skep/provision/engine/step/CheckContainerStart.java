@@ -7,6 +7,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineHost;
@@ -66,8 +67,9 @@ public record CheckContainerStart(Address address) implements Step {
         for (Optional<String> reason = unavailableReason(host); reason.isPresent(); reason = unavailableReason(host)) {
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                                host.name() + " is still unavailable " + TIMEOUT.toMinutes() + " minutes after " + event
-                                        + ": " + reason.get(),
+                                host.name() + " is still unavailable "
+                                        + TimeLimits.scale(TIMEOUT).toMinutes() + " minutes after " + event + " "
+                                        + TimeLimits.HINT + ": " + reason.get(),
                                 false)
                         .advising(NextStep.manual("Check the console of " + host.name() + "."));
             }

@@ -1,6 +1,7 @@
 package io.skep.provision.ssh.transport;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -38,7 +39,8 @@ final class ConnectFailures {
                 "its host certificate is invalid: " + messageOf(certificate);
             case SSHException timeout
             when timeout.getCause() instanceof SocketTimeoutException ->
-                "the port is open, but no SSH server responds; check that this is the SSH port";
+                "the port is open, but no SSH server responds in time " + TimeLimits.HINT
+                        + "; check that this is the SSH port";
             case SSHException other
             when messageOf(other).contains("identification") ->
                 "the connection was closed before login (" + messageOf(other)

@@ -5,6 +5,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.ssh.auth.Authentication;
 import io.skep.provision.ssh.auth.HostKeyCheck;
 import io.skep.provision.ssh.auth.LoginMethods;
@@ -31,6 +32,7 @@ public final class SshConnector {
     private static final Duration LOGIN_GRACE = Duration.ofSeconds(3);
 
     private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LOGIN_RETRY_DELAY = Duration.ofMillis(1500);
     private static final Duration REJECTION_COOLDOWN = Duration.ofMinutes(1);
     private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
@@ -74,7 +76,8 @@ public final class SshConnector {
      */
     SshLink open(Duration timeout, Consumer<String> onWait) throws RemoteException, InterruptedException {
         long start = System.nanoTime();
-        long deadline = start + timeout.toNanos();
+        Duration limit = TimeLimits.scale(timeout);
+        long deadline = start + limit.toNanos();
         Optional<Long> loginDeadline = Optional.empty();
         String reported = "";
         Duration backoff = INITIAL_BACKOFF;
@@ -90,7 +93,7 @@ public final class SshConnector {
             } catch (LoginRejectedException rejection) {
                 recordRejection(rejection);
                 throwIfRetryNotAllowed();
-                Duration grace = booting ? LOGIN_GRACE_AFTER_BOOT : LOGIN_GRACE;
+                Duration grace = booting ? TimeLimits.scale(LOGIN_GRACE_AFTER_BOOT) : LOGIN_GRACE;
                 long giveUpAt = loginDeadline.orElse(Math.min(deadline, System.nanoTime() + grace.toNanos()));
                 loginDeadline = Optional.of(giveUpAt);
                 throwIfPast(giveUpAt, rejection);
@@ -100,11 +103,11 @@ public final class SshConnector {
                     throw e;
                 }
                 booting = true;
-                throwIfPast(deadline, e);
+                throwIfPast(deadline, timeout.isZero() ? e : gaveUp(e, timeout));
                 String reason = String.valueOf(e.getMessage());
                 if (System.nanoTime() - start >= WAIT_NOTICE_DELAY.toNanos() && !reason.equals(reported)) {
                     reported = reason;
-                    onWait.accept("note: waiting up to " + timeout.toSeconds() + " s for SSH: " + reason);
+                    onWait.accept("note: waiting up to " + limit.toSeconds() + " s for SSH: " + reason);
                 }
             }
             Thread.sleep(backoff);
@@ -112,6 +115,11 @@ public final class SshConnector {
                     ? backoff.multipliedBy(3).dividedBy(2)
                     : MAX_BACKOFF;
         }
+    }
+
+    private static RemoteException gaveUp(RemoteException last, Duration timeout) {
+        return new RemoteException(
+                last.getMessage() + ". No attempt succeeded " + TimeLimits.within(timeout), true, last);
     }
 
     private void recordRejection(LoginRejectedException rejection) {
@@ -185,9 +193,12 @@ public final class SshConnector {
                 jump.isPresent() ? Optional.of(tunnel.openChannel(jump.get())) : Optional.empty();
         SSHClient client = new SSHClient(config);
         client.setSocketFactory(new NoDelaySockets());
-        client.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+        client.setConnectTimeout((int) TimeLimits.scale(CONNECT_TIMEOUT).toMillis());
         // Limits the wait for the server's greeting: another kind of server may never send one.
-        client.setTimeout((int) GREETING_TIMEOUT.toMillis());
+        client.setTimeout((int) TimeLimits.scale(GREETING_TIMEOUT).toMillis());
+        client.getTransport().setTimeoutMs((int) TimeLimits.scale(REPLY_TIMEOUT).toMillis());
+        client.getConnection()
+                .setTimeoutMs((int) TimeLimits.scale(REPLY_TIMEOUT).toMillis());
         client.addHostKeyVerifier(check);
         try {
             if (channel.isPresent()) {

@@ -1,5 +1,6 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -114,14 +115,14 @@ public final class SshLink implements AutoCloseable {
     private boolean respondsToKeepAlive() throws InterruptedException {
         Thread sender = Thread.ofVirtual().unstarted(this::sendKeepAlive);
         sender.start();
-        return sender.join(KEEP_ALIVE_TIMEOUT);
+        return sender.join(TimeLimits.scale(KEEP_ALIVE_TIMEOUT));
     }
 
     private void sendKeepAlive() {
         try {
             client.getConnection()
                     .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
-                    .retrieve(KEEP_ALIVE_TIMEOUT.toMillis() * 2, TimeUnit.MILLISECONDS);
+                    .retrieve(TimeLimits.scale(KEEP_ALIVE_TIMEOUT).toMillis() * 2, TimeUnit.MILLISECONDS);
         } catch (ConnectionException e) {
             // A server may not support the request; a rejection also proves that it is alive.
             LOG.log(System.Logger.Level.TRACE, "keep-alive answered", e);

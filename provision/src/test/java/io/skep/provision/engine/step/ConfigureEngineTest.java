@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
@@ -16,6 +17,7 @@ import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,30 @@ class ConfigureEngineTest {
                         EngineService.RESTART.line(),
                         ContainerCheck.COMMAND.line(),
                         EngineFiles.DELETE_BACKUP.line());
+    }
+
+    @Test
+    void a_start_that_outlasts_its_command_is_reported_with_advice() {
+        engine.host.hang(EngineService.RESTART);
+
+        assertThatThrownBy(() -> configure(LOGS))
+                .hasMessageStartingWith("alpha: Docker Engine did not start within 300 s")
+                .satisfies(failure -> assertThat(NextStep.of(failure))
+                        .asString()
+                        .contains("journalctl -u docker", "SKEP_TIMEOUT_FACTOR=3"));
+    }
+
+    @Test
+    void a_start_that_its_script_gives_up_on_names_the_setting_and_is_rolled_back() {
+        FakeHostContext context = newContext();
+        engine.host.stub(EngineService.RESTART.line(), () -> {
+            context.sleep(Duration.ofMinutes(3));
+            return new CommandResult(1, "", "");
+        });
+
+        assertThatThrownBy(() -> new ConfigureEngine(ENGINE, LOGS, Entries.NONE).run(context))
+                .hasMessageContaining("not up after 180 s (SKEP_TIMEOUT_FACTOR raises this limit)");
+        assertThat(engine.host.changes()).contains(EngineFiles.RESTORE.line());
     }
 
     @Test

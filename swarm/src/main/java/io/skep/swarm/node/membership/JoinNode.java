@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
@@ -46,7 +47,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
-        Instant deadline = context.now().plus(JOIN_TIMEOUT);
+        Instant deadline = context.now().plus(TimeLimits.scale(JOIN_TIMEOUT));
         Membership before = context.poll(
                 JOIN_TIMEOUT.plusSeconds(30),
                 address.label() + ": the engine did not finish starting swarm mode",

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.rollout;
 
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
@@ -65,8 +66,8 @@ final class RolloutMonitor {
         this.service = service;
         this.progressTimeout = Durations.parse(Values.textOf(spec, "wait").orElse("5m"));
         // A task that is stopping holds its port and its reservations until it has ended.
-        this.schedulingTimeout = SCHEDULING_TIMEOUT.plus(
-                Durations.parse(Values.textOf(spec, "stop_grace_period").orElse("0s")));
+        this.schedulingTimeout = TimeLimits.scale(SCHEDULING_TIMEOUT)
+                .plus(Durations.parse(Values.textOf(spec, "stop_grace_period").orElse("0s")));
         this.job = ModeMapper.isJob(spec);
         String restartCondition =
                 Values.textOf(Values.entriesOf(spec, "restart"), "condition").orElse("any");
