@@ -441,7 +441,7 @@ class BuiltImagesTest {
 
     private static void assertConverged(Fleet fleet) {
         assertThat(fleet.swarm().objects("tasks"))
-                .noneMatch(task -> task.at("/Status/State").asString("").equals("rejected"));
+                .noneMatch(task -> task.at("/Status/Err").asString("").startsWith("No such image"));
         assertThat(fleet.runSuccessfully("plan", "-detailed-exitcode")).doesNotContain("outside");
     }
 

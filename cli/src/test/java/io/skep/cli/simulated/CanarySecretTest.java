@@ -80,7 +80,7 @@ class CanarySecretTest {
         assertThat(failed.exit()).as(failed.out() + failed.err()).isNotZero();
         runReports(1);
 
-        assertThat(succeed("history 2")).contains("Error: service.web", "keeps failing");
+        assertThat(succeed("history 2")).contains("Error: service.web", "non-zero exit (1)");
         assertNoCanary();
     }
 

@@ -102,8 +102,8 @@ class PsLogsExecTest {
         assertThat(skep.type("ps", "web").out())
                 .containsPattern("web\\.1 +\\w+ +rejected +shutdown +web:1 +No such image: web:1");
         assertThat(skep.type("ps", "-state=running").out())
-                .doesNotContain("web.")
-                .contains("every.");
+                .doesNotContain("web.1")
+                .contains("web.2", "every.");
         assertThat(skep.type("ps", "-state", "rejected,failed").out())
                 .contains("web.1")
                 .doesNotContain("every.");

@@ -57,6 +57,10 @@ final class FakeCluster {
         return document;
     }
 
+    long taskHistoryLimit() {
+        return document.at("/Spec/Orchestration/TaskHistoryRetentionLimit").asLong(5);
+    }
+
     boolean isAutolocked() {
         return document.path("Spec")
                 .path("EncryptionConfig")

@@ -20,12 +20,10 @@ final class FakeNetworks {
     private static final String KIND = "networks";
 
     private final FakeStore store;
-    private final FakeTasks tasks;
     private final JsonNode initRequest;
 
-    FakeNetworks(FakeStore store, FakeTasks tasks, JsonNode initRequest) {
+    FakeNetworks(FakeStore store, JsonNode initRequest) {
         this.store = store;
-        this.tasks = tasks;
         this.initRequest = initRequest;
     }
 
@@ -111,9 +109,15 @@ final class FakeNetworks {
                                 service.path("Spec").path("TaskTemplate").path("Networks"))
                         .contains(id))
                 .map(name -> "service " + name)
-                .or(() -> tasks.isNetworkInUse(id) ? Optional.of("task x") : Optional.empty())
+                .or(() -> isUsedByTask(id) ? Optional.of("task x") : Optional.empty())
                 .map(user -> FakeResponse.error(
                         400, "rpc error: code = FailedPrecondition desc = network " + id + " is in use by " + user));
+    }
+
+    private boolean isUsedByTask(String id) {
+        return store.list("tasks").stream()
+                .filter(task -> FakeTasks.isWanted(task) && !FakeTasks.hasEnded(task))
+                .anyMatch(task -> EngineJson.write(task.at("/Spec/Networks")).contains(id));
     }
 
     private Optional<String> findService(Predicate<ObjectNode> predicate) {

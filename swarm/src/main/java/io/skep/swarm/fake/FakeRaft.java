@@ -76,6 +76,12 @@ final class FakeRaft {
         dirtyNodes.add(nodeId);
     }
 
+    /** Disconnects a node that was removed. */
+    void forget(String nodeId) {
+        engines.remove(nodeId);
+        markDirty(nodeId);
+    }
+
     /** Returns whether any node was reevaluated since the last call, and clears that flag. */
     boolean pollMembershipChanged() {
         boolean changed = membershipChanged;

@@ -2,7 +2,6 @@ package io.skep.swarm.fake;
 
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.Placement.Obstacle;
-import io.skep.swarm.service.placement.TaskClaim;
 import io.skep.swarm.service.placement.TaskSpread;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,66 +16,42 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Chooses nodes for the tasks of one service, during one round of reconciliation. Like the swarm's scheduler, it
- * prefers the node with the fewest tasks of the service, within the emptiest group of each spread preference.
+ * Chooses the node for one task. Like the swarm's scheduler, it prefers the node with the fewest tasks of the service,
+ * and then with the fewest tasks in all, within the emptiest group of each spread preference.
  */
 final class FakeScheduler {
+    private final FakeLoad load;
+    private final String serviceId;
+    private final int slot;
+    private final boolean preassigned;
     private final Placement placement;
     private final List<String> preferences;
     private final List<ObjectNode> nodes;
-    private final List<ObjectNode> eligible;
-    private final Map<String, TaskClaim> heldByNode = new HashMap<>();
-    private final Map<String, Long> tasksByNode = new HashMap<>();
 
-    /** Creates a scheduler for the nodes and tasks as they are now. */
-    FakeScheduler(FakeStore store, ObjectNode service) {
-        this.placement = Placement.of(service.path("Spec"));
-        this.preferences = TaskSpread.preferences(service.path("Spec"));
-        this.nodes = store.list("nodes");
-        this.eligible = placement.eligibleNodes(nodes);
-        List<ObjectNode> ownTasks = store.tasksOf(FakeStore.idOf(service));
-        ownTasks.stream()
-                .filter(FakeTasks::isRunning)
-                .forEach(task -> tasksByNode.merge(FakeTasks.nodeOf(task), 1L, Long::sum));
-        if (!placement.claim().equals(TaskClaim.NONE)) {
-            store.list("tasks").stream().filter(FakeTasks::isRunning).forEach(this::hold);
-        }
+    /** Creates a scheduler for the nodes as they are now. The task of a global service is offered only its own node. */
+    FakeScheduler(FakeStore store, JsonNode task) {
+        JsonNode spec = FakeTasks.serviceSpecOf(task);
+        this.load = store.load();
+        this.serviceId = FakeTasks.serviceOf(task);
+        this.slot = FakeTasks.slotOf(task);
+        this.preassigned = !FakeTasks.nodeOf(task).isEmpty();
+        this.placement = Placement.of(spec);
+        this.preferences = TaskSpread.preferences(spec);
+        this.nodes = preassigned
+                ? store.findById("nodes", FakeTasks.nodeOf(task)).stream().toList()
+                : store.list("nodes");
     }
 
-    /** Returns the IDs of the nodes on which a global service has a task. */
-    List<String> eligibleNodeIds() {
-        return eligible.stream().map(FakeStore::idOf).toList();
-    }
-
-    /** Keeps a task's ports and reservations taken. */
-    void hold(JsonNode task) {
-        heldByNode.merge(FakeTasks.nodeOf(task), TaskClaim.ofTask(task), TaskClaim::plus);
-    }
-
-    /** Counts a task that has started. */
-    void add(JsonNode task) {
-        hold(task);
-        tasksByNode.merge(FakeTasks.nodeOf(task), 1L, Long::sum);
-    }
-
-    /** Stops counting a task that is being shut down. It holds its ports and reservations for the rest of the round. */
-    void retire(JsonNode task) {
-        tasksByNode.merge(FakeTasks.nodeOf(task), -1L, Long::sum);
-    }
-
-    /** Returns whether a node can take one more task. */
-    boolean fits(ObjectNode node) {
-        return obstacleOn(node).isEmpty();
-    }
-
-    /** Returns the ID of the node for a slot's task. Equally good nodes take turns by slot, so that runs repeat. */
-    Optional<String> choose(int slot, String preferredNodeId) {
-        List<ObjectNode> candidates = new ArrayList<>(eligible);
-        Collections.rotate(candidates, 1 - slot);
-        candidates.removeIf(node -> !fits(node));
+    /** Returns the ID of the best node. Equally good nodes take turns by slot, so that runs repeat. */
+    Optional<String> choose(String preferredNodeId) {
+        List<ObjectNode> candidates = new ArrayList<>(nodes);
+        Collections.rotate(candidates, 1 - Math.max(1, slot));
+        candidates.removeIf(node -> obstacleOn(node).isPresent());
         if (candidates.stream().anyMatch(node -> FakeStore.idOf(node).equals(preferredNodeId))) {
             return Optional.of(preferredNodeId);
         }
+        Comparator<ObjectNode> byLoad =
+                Comparator.comparingLong(this::tasksOn).thenComparingLong(node -> load.tasksOn(FakeStore.idOf(node)));
         List<ObjectNode> scope = nodes;
         for (String preference : preferences) {
             Map<String, List<ObjectNode>> groups =
@@ -91,27 +66,27 @@ final class FakeScheduler {
             candidates.removeIf(node -> !TaskSpread.groupOf(node, preference).equals(emptiest));
             scope = groups.getOrDefault(emptiest, List.of());
         }
-        return candidates.stream().min(Comparator.comparingLong(this::tasksOn)).map(FakeStore::idOf);
+        return candidates.stream().min(byLoad).map(FakeStore::idOf);
     }
 
-    /** Returns the error of a task that none of the nodes can take. A global task is offered only its own node. */
-    String explain(String onlyNodeId) {
+    /** Returns the error of a task that none of the nodes can take. */
+    String explain() {
         Map<Obstacle, Long> counts = new EnumMap<>(Obstacle.class);
         nodes.stream()
-                .filter(node -> onlyNodeId.isEmpty() || FakeStore.idOf(node).equals(onlyNodeId))
                 .flatMap(node -> obstacleOn(node).stream())
                 .forEach(obstacle -> counts.merge(obstacle, 1L, Long::sum));
-        return counts.entrySet().stream()
+        String reasons = counts.entrySet().stream()
                 .sorted(Map.Entry.<Obstacle, Long>comparingByValue().reversed())
                 .map(entry -> entry.getKey().explain(entry.getValue()))
-                .collect(Collectors.joining("; ", "no suitable node (", ")"));
+                .collect(Collectors.joining("; "));
+        return preassigned ? reasons : "no suitable node (" + reasons + ")";
     }
 
     private Optional<Obstacle> obstacleOn(ObjectNode node) {
-        return placement.obstacleOn(node, heldByNode.getOrDefault(FakeStore.idOf(node), TaskClaim.NONE), tasksOn(node));
+        return placement.obstacleOn(node, load.heldOn(FakeStore.idOf(node)), tasksOn(node));
     }
 
     private long tasksOn(ObjectNode node) {
-        return tasksByNode.getOrDefault(FakeStore.idOf(node), 0L);
+        return load.tasksOn(FakeStore.idOf(node), serviceId);
     }
 }

@@ -4,6 +4,7 @@ import io.skep.plans.simulated.SimulationStore;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeStore {
 
+    /** IDs end in a number, which gets a fifth digit at some point. */
+    private static final Comparator<String> OLDEST_FIRST =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
     private final TreeMap<String, Map<String, ObjectNode>> objects = new TreeMap<>();
     /**
      * An index of the managers, like the role index of a real swarm's store. It avoids a scan of all nodes each time
@@ -32,7 +37,8 @@ final class FakeStore {
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 
     private final Map<String, SortedMap<String, ObjectNode>> tasksByService = new HashMap<>();
-    private final Set<String> savedTasks = new HashSet<>();
+    private final FakeLoad load = new FakeLoad();
+    private final Set<String> updatedNodes = new HashSet<>();
     private final SortedSet<String> changedServices = new TreeSet<>();
     private final SimulationStore storage;
     private final String prefix;
@@ -48,9 +54,6 @@ final class FakeStore {
                 ObjectNode object = (ObjectNode) EngineJson.parse(text);
                 objectsOfKind(segments[2]).put(segments[3], object);
                 index(segments[2], object);
-                if (segments[2].equals("tasks")) {
-                    savedTasks.add(segments[3]);
-                }
                 revision =
                         Math.max(revision, object.path("Version").path("Index").asInt(0));
             }
@@ -95,27 +98,32 @@ final class FakeStore {
                 .values());
     }
 
-    /** Returns the IDs of the services that changed since the last call, or whose tasks did. */
-    SortedSet<String> pollChangedServices() {
+    /** Returns the IDs of the services that changed since the last call or whose tasks did, or else of all services. */
+    SortedSet<String> pollChangedServices(boolean all) {
         SortedSet<String> changed = new TreeSet<>(changedServices);
         changedServices.clear();
+        if (all) {
+            changed.addAll(objectsOfKind("services").keySet());
+            changed.addAll(tasksByService.keySet());
+        }
         return changed;
     }
 
-    /**
-     * Records a new status of a task.
-     *
-     * @param lasting whether the next process needs the task. It does not need a slot's history.
-     */
-    void saveTask(ObjectNode task, boolean lasting) {
-        changedServices.add(task.path("ServiceID").asString(""));
-        String key = prefix + "tasks/" + idOf(task);
-        if (lasting) {
-            savedTasks.add(idOf(task));
-            storage.put(key, () -> EngineJson.write(task));
-        } else if (savedTasks.remove(idOf(task))) {
-            storage.remove(key);
-        }
+    /** Returns the IDs of the nodes that got a new version since the last call. */
+    Set<String> pollUpdatedNodes() {
+        Set<String> updated = Set.copyOf(updatedNodes);
+        updatedNodes.clear();
+        return updated;
+    }
+
+    FakeLoad load() {
+        return load;
+    }
+
+    /** Records a change to an object that does not give it a new version. */
+    void save(String kind, ObjectNode object) {
+        index(kind, object);
+        storage.put(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
     }
 
     Optional<ObjectNode> findById(String kind, String id) {
@@ -146,8 +154,11 @@ final class FakeStore {
         if (!object.path("Version").path("Index").asString("").equals(version)) {
             return FakeResponse.error(500, "rpc error: code = Unknown desc = update out of sequence");
         }
-        object.remove("UpdateStatus");
-        object.set("Spec", spec);
+        if (kind.equals("services")) {
+            FakeUpdates.setSpec(object, spec);
+        } else {
+            object.set("Spec", spec);
+        }
         commit(kind, object);
         return FakeResponse.empty();
     }
@@ -159,12 +170,10 @@ final class FakeStore {
         if (kind.equals("services")) {
             changedServices.add(id);
         }
-        if (removed != null && kind.equals("tasks")) {
+        if (removed != null) {
             unindex(kind, removed);
-            saveTask(removed, false);
-        } else {
-            storage.remove(prefix + kind + "/" + id);
         }
+        storage.remove(prefix + kind + "/" + id);
     }
 
     private Map<String, ObjectNode> objectsOfKind(String kind) {
@@ -174,7 +183,10 @@ final class FakeStore {
     private void index(String kind, ObjectNode object) {
         if (kind.equals("tasks")) {
             String serviceId = object.path("ServiceID").asString("");
-            tasksByService.computeIfAbsent(serviceId, _ -> new TreeMap<>()).put(idOf(object), object);
+            tasksByService
+                    .computeIfAbsent(serviceId, _ -> new TreeMap<>(OLDEST_FIRST))
+                    .put(idOf(object), object);
+            load.update(object);
             changedServices.add(serviceId);
         } else if (kind.equals("services")) {
             changedServices.add(idOf(object));
@@ -188,18 +200,20 @@ final class FakeStore {
 
     private void unindex(String kind, ObjectNode object) {
         if (kind.equals("tasks")) {
-            tasksByService
-                    .getOrDefault(object.path("ServiceID").asString(""), new TreeMap<>())
-                    .remove(idOf(object));
+            tasksByService.computeIfPresent(FakeTasks.serviceOf(object), (_, tasks) -> {
+                tasks.remove(idOf(object));
+                return tasks.isEmpty() ? null : tasks;
+            });
+            load.remove(idOf(object));
+            changedServices.add(FakeTasks.serviceOf(object));
         }
     }
 
     private void commit(String kind, ObjectNode object) {
-        index(kind, object);
         object.set("Version", EngineJson.object().put("Index", ++revision));
-        // A task is saved once it has a status.
-        if (!kind.equals("tasks")) {
-            storage.put(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
+        if (kind.equals("nodes")) {
+            updatedNodes.add(idOf(object));
         }
+        save(kind, object);
     }
 }

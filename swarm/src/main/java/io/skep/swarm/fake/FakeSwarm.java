@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -25,12 +24,12 @@ public final class FakeSwarm {
     private final FakeStore store;
     private final TreeMap<String, FakeEngine> engines = new TreeMap<>();
     private final FakeTasks tasks;
+    private final FakeOrchestrator orchestrator;
     private final FakeNetworks networks;
+    private final FakeObjects objects;
     private final FakeVolumes volumes;
     private final FakeLogs logs;
     private final FakeRaft raft;
-    private int remainingUnknownListings;
-    private boolean imagesChanged;
 
     /** Creates a swarm from the body of an init request and a store with its objects. */
     FakeSwarm(String key, ObjectNode init, FakeStore store, Runnable save) {
@@ -41,9 +40,11 @@ public final class FakeSwarm {
 
         this.volumes = new FakeVolumes(store);
         this.logs = new FakeLogs(store);
-        this.tasks = new FakeTasks(store, logs, engines);
-        this.networks = new FakeNetworks(store, tasks, init);
+        this.tasks = new FakeTasks(store, logs, engines, cluster::taskHistoryLimit);
+        this.orchestrator = new FakeOrchestrator(store, tasks);
+        this.networks = new FakeNetworks(store, init);
         this.raft = new FakeRaft(store, engines);
+        this.objects = new FakeObjects(key, store, raft, tasks, networks, logs);
     }
 
     /** Returns the name under which the swarm is saved, which is unique within the simulation. */
@@ -70,7 +71,7 @@ public final class FakeSwarm {
     /** Elects another leader. The next node listing shows the state of every node as unknown. */
     public synchronized void changeLeader() {
         raft.changeLeader();
-        remainingUnknownListings = 1;
+        objects.forgetStates(1);
     }
 
     /** Returns whether the swarm has a quorum, or has been dissolved because all managers have left. */
@@ -98,7 +99,7 @@ public final class FakeSwarm {
 
     /** Simulates the creation of an object outside skep, and returns its ID. */
     public synchronized String makeByHand(String kind, ObjectNode body) {
-        return EngineJson.parse(handleCreate(kind, body).body()).path("ID").asString("");
+        return EngineJson.parse(objects.create(kind, body).body()).path("ID").asString("");
     }
 
     /**
@@ -132,9 +133,9 @@ public final class FakeSwarm {
         raft.refresh();
         ObjectNode log = EngineJson.object();
         log.set("cluster", cluster.document().deepCopy().put("ID", id));
-        ObjectNode objects = log.putObject("objects");
+        ObjectNode stored = log.putObject("objects");
         for (String kind : List.of("nodes", "networks", "services", "secrets", "configs", "volumes")) {
-            store.list(kind).forEach(object -> objects.set(kind + "/" + FakeStore.idOf(object), object.deepCopy()));
+            store.list(kind).forEach(object -> stored.set(kind + "/" + FakeStore.idOf(object), object.deepCopy()));
         }
         return log;
     }
@@ -195,8 +196,7 @@ public final class FakeSwarm {
 
     /** Makes an image unavailable on every node. */
     public synchronized void lacks(String image) {
-        tasks.markImageMissing(image);
-        imagesChanged = true;
+        tasks.setOutcome(image, "rejected");
     }
 
     /** Makes the scheduler place tasks on the given node whenever that node is eligible. */
@@ -204,15 +204,14 @@ public final class FakeSwarm {
         tasks.preferNode(nodeId);
     }
 
-    /** Makes an image available on every node again. */
+    /** Makes an image available on every node again, and its new tasks behave as usual. */
     public synchronized void has(String image) {
-        tasks.markImageAvailable(image);
-        imagesChanged = true;
+        tasks.resetOutcome(image);
     }
 
     /** Makes the given number of node listings show every node as unknown, as after a leader election. */
     public synchronized void forgetStates(int listings) {
-        remainingUnknownListings = listings;
+        objects.forgetStates(listings);
     }
 
     /**
@@ -345,8 +344,7 @@ public final class FakeSwarm {
                     .filter(node -> !node.path("Description").has("Platform"))
                     .forEach(node -> describe(FakeStore.idOf(node)));
         }
-        tasks.reconcile(nodesChanged || imagesChanged);
-        imagesChanged = false;
+        orchestrator.reconcile(nodesChanged);
     }
 
     /** Updates a node with what its engine now reports about itself. */
@@ -367,17 +365,15 @@ public final class FakeSwarm {
 
     /** Stops the tasks on a node whose engine restarts. */
     synchronized void stopTasksOn(String nodeId) {
-        tasks.stopOn(nodeId);
+        orchestrator.stopOn(nodeId);
     }
 
     private FakeResponse route(String method, String path, Map<String, String> query, JsonNode body) {
         String[] parts = path.substring(1).split("/");
         return switch (parts[0]) {
             case "swarm" -> handleClusterRequest(method + " " + String.join("/", parts), query, body);
-            case "services" ->
-                FakeServices.validate(body)
-                        .orElseGet(() -> handleObjectRequest(method, parts, query, FakeServices.normalize(body)));
-            case "nodes", "networks", "tasks", "secrets", "configs" -> handleObjectRequest(method, parts, query, body);
+            case "nodes", "networks", "services", "tasks", "secrets", "configs" ->
+                objects.handle(method, parts, query, body);
             case "volumes" -> volumes.handle(method, parts, query, body, "volumes" + key);
             default -> FakeResponse.notFound("page");
         };
@@ -392,93 +388,14 @@ public final class FakeSwarm {
         };
     }
 
-    private FakeResponse handleObjectRequest(String method, String[] parts, Map<String, String> query, JsonNode body) {
-        String kind = parts[0];
-        JsonNode filters = EngineJson.parse(query.getOrDefault("filters", "{}"));
-        if (parts.length == 1) {
-            ArrayNode list = EngineJson.array();
-            store.candidates(kind, filters).stream()
-                    .filter(object -> tasks.matches(object, filters))
-                    .forEach(list::add);
-            return FakeResponse.ok(kind.equals("nodes") ? maskNodeStates(list) : list);
-        }
-        if (parts[1].equals("create")) {
-            return handleCreate(kind, (ObjectNode) body);
-        }
-        ObjectNode found = store.find(kind, parts[1]).orElse(null);
-        if (found == null) {
-            return FakeResponse.notFound(kind + " " + parts[1]);
-        }
-        if (parts.length == 3 && parts[2].equals("logs")) {
-            return logs.handle(found, query);
-        }
-        String objectId = FakeStore.idOf(found);
-        return switch (method) {
-            case "GET" -> FakeResponse.ok(found);
-            case "DELETE" -> handleRemove(kind, objectId, found, query.containsKey("force"));
-            default -> {
-                if (kind.equals("nodes")) {
-                    raft.markDirty(objectId);
-                }
-                yield store.updateSpec(kind, objectId, query.getOrDefault("version", ""), body);
-            }
-        };
+    /** Makes new tasks of this image keep running, even those of a job. */
+    public synchronized void keepsRunning(String image) {
+        tasks.setOutcome(image, "running");
     }
 
-    private FakeResponse handleCreate(String kind, ObjectNode body) {
-        String name = body.path("Name").asString("");
-        if (store.find(kind, name).isPresent()) {
-            return FakeResponse.error(409, "name conflicts with an existing object: " + name + " already in use");
-        }
-        if (kind.equals("networks")) {
-            return networks.create(kind + key, body);
-        }
-        ObjectNode requestedSpec = body.deepCopy();
-        if (kind.equals("secrets")) {
-            requestedSpec.remove("Data");
-        }
-        ObjectNode object = EngineJson.object();
-        object.set("Spec", requestedSpec);
-        String objectId = store.add(kind, kind + key, object);
-        return new FakeResponse(
-                201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
-    }
-
-    private FakeResponse handleRemove(String kind, String objectId, ObjectNode found, boolean force) {
-        boolean ready = found.path("Status").path("State").asString("").equals("ready");
-        if (kind.equals("nodes") && ready && !force) {
-            return FakeResponse.error(
-                    400,
-                    "rpc error: code = FailedPrecondition desc = node " + objectId
-                            + " is not down and can't be removed");
-        }
-        Optional<FakeResponse> inUseError =
-                kind.equals("networks") ? networks.removalError(objectId, found) : Optional.empty();
-        if (inUseError.isPresent()) {
-            return inUseError.get();
-        }
-        Optional<String> usingService = FakeContentUsage.findServiceUsing(store.list("services"), kind, objectId);
-        if (usingService.isPresent()) {
-            return FakeResponse.error(
-                    400,
-                    "rpc error: code = InvalidArgument desc = " + kind.replaceFirst("s$", "") + " '"
-                            + found.path("Spec").path("Name").asString("")
-                            + "' is in use by the following service: " + usingService.get());
-        }
-        store.remove(kind, objectId);
-        engines.remove(objectId);
-        raft.markDirty(objectId);
-        return FakeResponse.empty();
-    }
-
-    private ArrayNode maskNodeStates(ArrayNode nodes) {
-        if (remainingUnknownListings == 0) {
-            return nodes;
-        }
-        remainingUnknownListings--;
-        ArrayNode masked = nodes.deepCopy();
-        masked.forEach(node -> ((ObjectNode) node.path("Status")).put("State", "unknown"));
-        return masked;
+    /** Makes new tasks of this image exit with code 0, even those of a service that is not a job. */
+    public synchronized void finishes(String image) {
+        tasks.setOutcome(image, "complete");
     }
 
     /** Makes new tasks of this image print a line and exit with code 1. */

@@ -4,254 +4,222 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ModeMapper;
-import io.skep.swarm.service.spec.TaskSnapshot;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reconciles the tasks of a fake swarm with its services, one round per call. Guarded by the lock of the {@link
- * FakeSwarm}.
+ * Takes single tasks of a fake swarm through their lives: it creates, places, starts, stops and restarts them. Guarded
+ * by the lock of the {@link FakeSwarm}.
+ *
+ * <p>Source: SwarmKit's manager/orchestrator/task.go and restart/restart.go.
  */
 final class FakeTasks {
+
+    /** The swarm keeps this with each task, although its API does not show it. */
+    static final String ENDPOINT = "EndpointSpec";
+
+    /** Counts the updates of a service. A task has the value from the time of its creation. */
+    static final String SPEC_VERSION = "SpecVersion";
+
+    /** How many restarts of its slot preceded a task, since the service was last updated. */
+    static final String RESTARTS = "Restarts";
 
     /** The process ID that every fake task reports. */
     private static final long TASK_PID = 4711;
 
-    /** Docker's default for how many tasks a slot keeps, the current one included. */
-    private static final int TASK_HISTORY_LIMIT = 5;
-
-    /** Marks a task that stopped under the restart condition "none": its slot stays empty until the service is updated. */
-    private static final String NOT_RESTARTED = "not restarted";
-
-    private static final String ENDPOINT = "EndpointSpec";
+    private static final Set<String> ENDED = Set.of("complete", "shutdown", "failed", "rejected", "orphaned");
 
     private final FakeStore store;
     private final FakeLogs logs;
     private final Map<String, FakeEngine> engines;
+    private final LongSupplier historyLimit;
+    private final Map<String, String> stateByImage = new HashMap<>();
     private final Map<String, String> crashOutputByImage = new HashMap<>();
-    private final Set<String> missingImages = new HashSet<>();
-
-    /** The services with a task that has no node, which any task that ends may make room for. */
-    private final Set<String> waiting = new TreeSet<>();
-
+    private final Set<String> waiting = new HashSet<>();
     private String preferredNodeId = "";
 
-    FakeTasks(FakeStore store, FakeLogs logs, Map<String, FakeEngine> engines) {
+    FakeTasks(FakeStore store, FakeLogs logs, Map<String, FakeEngine> engines, LongSupplier historyLimit) {
         this.engines = engines;
         this.logs = logs;
         this.store = store;
+        this.historyLimit = historyLimit;
     }
 
-    void markImageMissing(String image) {
-        missingImages.add(image);
+    /** Sets the state that new tasks of an image end up in: running, complete or rejected. */
+    void setOutcome(String image, String state) {
+        stateByImage.put(image, state);
     }
 
     void markImageCrashing(String image, String lastLogLine) {
+        setOutcome(image, "failed");
         crashOutputByImage.put(image, lastLogLine);
     }
 
-    void markImageAvailable(String image) {
-        missingImages.remove(image);
+    void resetOutcome(String image) {
+        stateByImage.remove(image);
     }
 
     void preferNode(String nodeId) {
         preferredNodeId = nodeId;
     }
 
-    boolean isNetworkInUse(String networkId) {
-        return store.list("tasks").stream()
-                .filter(task -> state(task).equals("running"))
-                .anyMatch(task -> EngineJson.write(task.path("Spec")).contains(networkId));
-    }
-
-    boolean matches(JsonNode object, JsonNode filters) {
-        return filters.properties().stream().allMatch(filter -> {
-            List<String> accepted = new ArrayList<>();
-            filter.getValue().forEach(value -> accepted.add(value.asString("")));
-            return switch (filter.getKey()) {
-                case "node" -> accepted.contains(object.path("NodeID").asString(""));
-                case "service" -> accepted.contains(object.path("ServiceID").asString(""));
-                case "role" ->
-                    accepted.contains(object.path("Spec").path("Role").asString(""));
-                // A manager matches networks by their full names, regardless of what the API reference says.
-                case "name" -> accepted.contains(object.path("Name").asString(""));
-                case "label" -> accepted.stream().allMatch(label -> hasLabel(object.path("Labels"), label));
-                case "_up-to-date" -> isUpToDate(object);
-                default ->
-                    throw new IllegalArgumentException(
-                            "the fake engine does not support the filter " + filter.getKey());
-            };
-        });
-    }
-
-    private static boolean hasLabel(JsonNode labels, String label) {
-        String[] keyAndValue = label.split("=", 2);
-        return labels.path(keyAndValue[0]).asString("").equals(keyAndValue[1]);
-    }
-
-    /** Reconciles all services, or only those that have changed or whose tasks have. */
-    void reconcile(boolean all) {
-        SortedSet<String> changed = store.pollChangedServices();
-        if (all) {
-            store.list("services").forEach(service -> changed.add(FakeStore.idOf(service)));
-        }
-        if (changed.isEmpty()) {
-            return;
-        }
-        for (String id : changed) {
-            store.findById("services", id)
-                    .ifPresentOrElse(
-                            this::reconcileService,
-                            () -> store.tasksOf(id).forEach(task -> store.remove("tasks", FakeStore.idOf(task))));
-        }
-        // The tasks that stopped in this round have released their ports and reservations by now.
-        List<String> retried = List.copyOf(waiting);
+    /** Returns the services whose tasks have found no node since the last call. */
+    Set<String> pollWaiting() {
+        Set<String> services = Set.copyOf(waiting);
         waiting.clear();
-        retried.forEach(id -> store.findById("services", id).ifPresent(this::reconcileService));
+        return services;
     }
 
-    /** Stops the tasks on a node whose engine restarts. */
-    void stopOn(String nodeId) {
-        store.list("tasks").stream()
-                .filter(task -> isRunning(task) && nodeOf(task).equals(nodeId))
-                .forEach(this::lose);
-    }
-
-    private void reconcileService(ObjectNode service) {
-        JsonNode mode = service.path("Spec").path("Mode");
-        boolean global = mode.has("Global") || mode.has("GlobalJob");
-        FakeScheduler scheduler = new FakeScheduler(store, service);
-        Placement placement = Placement.of(service.path("Spec"));
-        Map<Slot, List<ObjectNode>> slots = new LinkedHashMap<>();
-        for (ObjectNode task : store.tasksOf(FakeStore.idOf(service))) {
-            if (isRunning(task) && !keeps(nodeOf(task), placement)) {
-                scheduler.retire(task);
-                lose(task);
-            }
-            slots.computeIfAbsent(
-                            new Slot(task.path("Slot").asInt(0), global ? nodeOf(task) : ""), _ -> new ArrayList<>())
-                    .add(task);
+    /** Creates a task from the service's present spec, for a numbered slot or, if the service is global, for a node. */
+    ObjectNode create(JsonNode service, int slot, String nodeId) {
+        ObjectNode task = EngineJson.object().put("ServiceID", FakeStore.idOf(service));
+        if (slot > 0) {
+            task.put("Slot", slot);
         }
-        int replicas = mode.path("ReplicatedJob")
-                .path("TotalCompletions")
-                .asInt(mode.path("Replicated").path("Replicas").asInt(1));
-        Set<Slot> wanted = new LinkedHashSet<>(
-                global
-                        ? scheduler.eligibleNodeIds().stream()
-                                .map(node -> new Slot(0, node))
-                                .toList()
-                        : IntStream.rangeClosed(1, replicas)
-                                .mapToObj(number -> new Slot(number, ""))
-                                .toList());
-        slots.forEach((slot, tasks) -> tasks.stream()
-                .filter(task -> !wanted.contains(slot) && isWanted(task))
-                // A paused node keeps the task of a global service.
-                .filter(task -> !global || awaitsNode(task))
-                .forEach(task -> stop(task, scheduler)));
-        wanted.forEach(slot -> fill(service, slot, slots.getOrDefault(slot, List.of()), scheduler));
-    }
-
-    /** The place of a task: a number in a replicated service, or a node in a global one. */
-    private record Slot(int number, String nodeId) {}
-
-    /** Gives a slot an up-to-date task, and stops its outdated ones in the order that the service asks for. */
-    private void fill(ObjectNode service, Slot slot, List<ObjectNode> tasks, FakeScheduler scheduler) {
-        boolean startsFirst =
-                service.at("/Spec/UpdateConfig/Order").asString("").equals("start-first");
-        List<ObjectNode> outdated = tasks.stream()
-                .filter(task -> isWanted(task) && !isUpToDate(task))
-                .toList();
-        outdated.stream().filter(task -> !startsFirst || !isRunning(task)).forEach(task -> stop(task, scheduler));
-        Optional<ObjectNode> current = tasks.stream()
-                .filter(task -> !desiredState(task).equals("shutdown")
-                        || task.at("/Status/Message").asString("").equals(NOT_RESTARTED))
-                .filter(this::isUpToDate)
-                .findFirst();
-        ObjectNode task = current.orElseGet(() -> create(service, slot, tasks));
-        if (current.isEmpty() || awaitsNode(task)) {
-            Optional<String> node = slot.nodeId().isEmpty()
-                    ? scheduler.choose(slot.number(), preferredNodeId)
-                    : store.findById("nodes", slot.nodeId())
-                            .filter(scheduler::fits)
-                            .map(FakeStore::idOf);
-            if (node.isEmpty()) {
-                setStatus(task, "pending", "running", scheduler.explain(slot.nodeId()));
-                waiting.add(FakeStore.idOf(service));
-                return;
-            }
-            start(service, task.put("NodeID", node.get()));
-            if (isRunning(task)) {
-                scheduler.add(task);
-            }
+        if (!nodeId.isEmpty()) {
+            task.put("NodeID", nodeId);
         }
-        outdated.stream().filter(FakeTasks::isWanted).forEach(old -> stop(old, scheduler));
-    }
-
-    /**
-     * Adds a task to a slot, and removes the slot's oldest ones. Otherwise a service whose tasks keep failing would make
-     * every request slower than the last.
-     */
-    private ObjectNode create(ObjectNode service, Slot slot, List<ObjectNode> earlier) {
-        earlier.reversed().stream()
-                .filter(task -> desiredState(task).equals("shutdown"))
-                .skip(TASK_HISTORY_LIMIT - 1)
-                .forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
-        ObjectNode task = EngineJson.object()
-                .put("ServiceID", FakeStore.idOf(service))
-                .put("Slot", slot.number())
-                .put("NodeID", slot.nodeId());
-        task.set("Spec", service.path("Spec").path("TaskTemplate").deepCopy());
-        // The swarm keeps this with each task too, although its API does not show it.
-        task.set(
-                ENDPOINT,
-                service.path("Spec").path(ENDPOINT) instanceof ObjectNode endpoint
-                        ? endpoint.deepCopy()
-                        : EngineJson.object());
+        JsonNode spec = service.path("Spec");
+        task.set("Spec", spec.path("TaskTemplate").deepCopy());
+        task.set(ENDPOINT, spec.path(ENDPOINT) instanceof ObjectNode own ? own.deepCopy() : EngineJson.object());
+        task.put(SPEC_VERSION, service.path(SPEC_VERSION).asInt(0));
+        if (ModeMapper.isJob(spec)) {
+            task.set("JobIteration", FakeJobs.iterationOf(service).deepCopy());
+        }
+        task.put("DesiredState", goalOf(task)).putObject("Status").put("State", "new");
         store.add("tasks", "task", task);
         return task;
     }
 
-    private void start(ObjectNode service, ObjectNode task) {
-        String image = task.at("/Spec/ContainerSpec/Image").asString("");
-        if (missingImages.contains(image) || isBuiltButNotLoaded(image, nodeOf(task))) {
-            setStatus(task, "rejected", "shutdown", "No such image: " + image);
-        } else if (crashOutputByImage.containsKey(image)) {
-            logs.append(FakeStore.idOf(task), 2, crashOutputByImage.get(image) + "\n");
-            setStatus(task, "failed", "shutdown", "task: non-zero exit (1)");
-        } else if (ModeMapper.isJob(service.path("Spec"))) {
-            setStatus(task, "complete", "complete", "");
+    /** Assigns a node to a task that needs one, or says why there is none. Returns whether the task has a node. */
+    boolean place(ObjectNode task) {
+        if (!awaitsNode(task)) {
+            return true;
+        }
+        FakeScheduler scheduler = new FakeScheduler(store, task);
+        Optional<String> node = scheduler.choose(preferredNodeId);
+        if (node.isPresent()) {
+            setStatus(task.put("NodeID", node.get()), "ready", "");
         } else {
-            setStatus(task, "running", "running", "");
+            setStatus(task, "pending", scheduler.explain());
+            waiting.add(serviceOf(task));
+        }
+        return node.isPresent();
+    }
+
+    /** Starts a task that waits for that, if it finds a node. Returns whether the task has ended already. */
+    boolean start(ObjectNode task) {
+        if (!isWanted(task) || hasEnded(task) || isRunning(task)) {
+            return false;
+        }
+        desire(task, goalOf(task));
+        if (!place(task) || !isReady(nodeOf(task))) {
+            return false;
+        }
+        String image = task.at("/Spec/ContainerSpec/Image").asString("");
+        String outcome =
+                isBuiltButNotLoaded(image, nodeOf(task)) ? "rejected" : stateByImage.getOrDefault(image, goalOf(task));
+        switch (outcome) {
+            case "rejected" -> setStatus(task, outcome, "No such image: " + image);
+            case "failed" -> {
+                logs.append(FakeStore.idOf(task), 2, crashOutputByImage.get(image) + "\n");
+                setStatus(task, outcome, "task: non-zero exit (1)");
+            }
+            default -> setStatus(task, outcome, "");
+        }
+        return hasEnded(task);
+    }
+
+    /** Tells a task to stop, and lets its node do so. */
+    void stop(ObjectNode task) {
+        desire(task, "shutdown");
+        settle(task);
+    }
+
+    /** Stops a task, and deletes it once it has ended. */
+    void remove(ObjectNode task) {
+        desire(task, "remove");
+        settle(task);
+    }
+
+    /** Lets a node stop a task that is no longer wanted. A node that is down cannot, so its task is still "running". */
+    void settle(ObjectNode task) {
+        if (occupiesNode(task) && store.findById("nodes", nodeOf(task)).isEmpty()) {
+            setStatus(task, "orphaned", "");
+        } else if (!isWanted(task) && !hasEnded(task) && (awaitsNode(task) || isReady(nodeOf(task)))) {
+            setStatus(task, "shutdown", "");
+        }
+        if (hasEnded(task) && desiredState(task).equals("remove")) {
+            store.remove("tasks", FakeStore.idOf(task));
         }
     }
 
-    private void stop(ObjectNode task, FakeScheduler scheduler) {
-        if (isRunning(task)) {
-            scheduler.retire(task);
+    /** Stops a task, and creates its successor if the restart policy allows one. The caller starts the successor. */
+    Optional<ObjectNode> restart(JsonNode service, ObjectNode task) {
+        stop(task);
+        if (!shouldRestart(service, task)) {
+            return Optional.empty();
         }
-        setStatus(task, "shutdown", "shutdown", "");
+        ObjectNode next = create(service, slotOf(task), isGlobal(service) ? nodeOf(task) : "");
+        boolean sameSpec =
+                next.path(SPEC_VERSION).asInt(0) == task.path(SPEC_VERSION).asInt(0);
+        desire(next.put(RESTARTS, 1 + (sameSpec ? task.path(RESTARTS).asInt(0) : 0)), "ready");
+        place(next);
+        return Optional.of(next);
     }
 
-    /** Stops a task because of its node, which leaves it to the restart policy whether another task follows. */
-    private void lose(ObjectNode task) {
-        setStatus(task, "shutdown", "shutdown", "");
-        if (task.at("/Spec/RestartPolicy/Condition").asString("").equals("none")
-                && task.path("Slot").asInt(0) > 0) {
-            task.withObject("Status").put("Message", NOT_RESTARTED);
-            store.saveTask(task, true);
+    static boolean shouldRestart(JsonNode service, JsonNode task) {
+        JsonNode policy = task.at("/Spec/RestartPolicy");
+        String condition = policy.path("Condition").asString("any");
+        if (condition.equals("none") || (condition.equals("on-failure") && isComplete(task))) {
+            return false;
         }
+        long limit = policy.path("MaxAttempts").asLong(0);
+        // SwarmKit looks the attempts of a global job up under another key than it counts them under.
+        return limit == 0
+                || service.at("/Spec/Mode").has("GlobalJob")
+                || task.path(RESTARTS).asInt(0) < limit;
+    }
+
+    /** Deletes the oldest tasks of a slot, down to the history limit. The newest stays, whatever the limit. */
+    void trimHistory(JsonNode service, List<ObjectNode> slot) {
+        long attempts =
+                service.at("/Spec/TaskTemplate/RestartPolicy/MaxAttempts").asLong(0);
+        long limit = attempts > 0 ? attempts + 1 : historyLimit.getAsLong();
+        if (limit >= 0 && slot.size() > Math.max(1, limit)) {
+            slot.stream()
+                    .filter(task -> hasEnded(task) && !isWanted(task))
+                    .limit(slot.size() - Math.max(1, limit))
+                    .forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
+        }
+    }
+
+    /** A change of only the placement leaves a task up to date if its node satisfies the new constraints. */
+    boolean isUpToDate(JsonNode service, JsonNode task) {
+        JsonNode spec = service.path("Spec");
+        JsonNode template = spec.path("TaskTemplate");
+        if (!template.equals(task.path("Spec"))
+                && withoutPlacement(template).equals(withoutPlacement(task.path("Spec")))
+                && store.findById("nodes", nodeOf(task))
+                        .filter(Placement.of(spec)::satisfiesConstraints)
+                        .isPresent()) {
+            return true;
+        }
+        return template.equals(task.path("Spec"))
+                && (!task.has(ENDPOINT)
+                        || spec.path(ENDPOINT).equals(task.path(ENDPOINT))
+                        || (spec.path(ENDPOINT).isEmpty() && task.path(ENDPOINT).isEmpty()));
+    }
+
+    private static JsonNode withoutPlacement(JsonNode template) {
+        return template instanceof ObjectNode object ? object.deepCopy().without("Placement") : template;
     }
 
     private boolean isBuiltButNotLoaded(String image, String node) {
@@ -261,70 +229,87 @@ final class FakeTasks {
                 && !engine.images().names().contains(image);
     }
 
-    /** A change of only the placement leaves a task up to date if its node satisfies the new constraints. */
-    private boolean isUpToDate(JsonNode task) {
-        return store.findById("services", task.path("ServiceID").asString(""))
-                .map(service -> service.path("Spec"))
-                .filter(spec -> !task.has(ENDPOINT)
-                        || spec.path(ENDPOINT).equals(task.path(ENDPOINT))
-                        || (spec.path(ENDPOINT).isEmpty() && task.path(ENDPOINT).isEmpty()))
-                .filter(spec -> spec.path("TaskTemplate").equals(task.path("Spec"))
-                        || (withoutPlacement(spec.path("TaskTemplate")).equals(withoutPlacement(task.path("Spec")))
-                                && store.findById("nodes", nodeOf(task))
-                                        .filter(Placement.of(spec)::satisfiesConstraints)
-                                        .isPresent()))
-                .isPresent();
-    }
-
-    private static JsonNode withoutPlacement(JsonNode template) {
-        return template instanceof ObjectNode object ? object.deepCopy().without("Placement") : template;
-    }
-
-    /** Returns whether a node keeps a running task. A paused node does, whatever the service's constraints say. */
-    private boolean keeps(String nodeId, Placement placement) {
+    private boolean isReady(String nodeId) {
         return store.findById("nodes", nodeId)
                 .filter(node -> state(node).equals("ready"))
-                .filter(node -> switch (node.at("/Spec/Availability").asString("")) {
-                    case "active" -> placement.satisfiesConstraints(node);
-                    case "pause" -> true;
-                    default -> false;
-                })
                 .isPresent();
+    }
+
+    /** Returns the parts of the service's spec that a task was created with. */
+    static JsonNode serviceSpecOf(JsonNode task) {
+        ObjectNode spec = EngineJson.object();
+        spec.set("TaskTemplate", task.path("Spec"));
+        spec.set(ENDPOINT, task.path(ENDPOINT));
+        return spec;
+    }
+
+    static boolean isGlobal(JsonNode service) {
+        JsonNode mode = service.path("Spec").path("Mode");
+        return mode.has("Global") || mode.has("GlobalJob");
     }
 
     static boolean isRunning(JsonNode task) {
         return state(task).equals("running");
     }
 
+    static boolean isComplete(JsonNode task) {
+        return state(task).equals("complete");
+    }
+
+    static boolean hasEnded(JsonNode task) {
+        return ENDED.contains(state(task));
+    }
+
+    static boolean occupiesNode(JsonNode task) {
+        return !awaitsNode(task) && !hasEnded(task);
+    }
+
+    static boolean awaitsNode(JsonNode task) {
+        return state(task).equals("new") || state(task).equals("pending");
+    }
+
+    static boolean isWanted(JsonNode task) {
+        return !desiredState(task).equals("shutdown") && !desiredState(task).equals("remove");
+    }
+
     static String nodeOf(JsonNode task) {
         return task.path("NodeID").asString("");
     }
 
-    private static boolean awaitsNode(JsonNode task) {
-        return TaskSnapshot.of(task).isUnschedulable();
+    static String serviceOf(JsonNode task) {
+        return task.path("ServiceID").asString("");
     }
 
-    private static boolean isWanted(JsonNode task) {
-        return desiredState(task).equals("running");
+    static int slotOf(JsonNode task) {
+        return task.path("Slot").asInt(0);
     }
 
-    private static String desiredState(JsonNode task) {
+    static String desiredState(JsonNode task) {
         return task.path("DesiredState").asString("");
     }
 
-    private static String state(JsonNode object) {
+    /** Returns the state of a task or a node. */
+    static String state(JsonNode object) {
         return object.path("Status").path("State").asString("");
     }
 
-    private void setStatus(ObjectNode task, String state, String desiredState, String error) {
+    private static String goalOf(JsonNode task) {
+        return task.has("JobIteration") ? "complete" : "running";
+    }
+
+    void desire(ObjectNode task, String desiredState) {
+        if (!desiredState(task).equals(desiredState) && !desiredState(task).equals("remove")) {
+            store.save("tasks", task.put("DesiredState", desiredState));
+        }
+    }
+
+    void setStatus(ObjectNode task, String state, String error) {
         ObjectNode status = EngineJson.object().put("State", state);
         if (!error.isEmpty()) {
             status.put("Err", error);
         }
         if (state.equals("running")) {
-            status.set(
-                    "ContainerStatus",
-                    EngineJson.object().put("PID", TASK_PID).put("ContainerID", "c" + FakeStore.idOf(task)));
+            status.putObject("ContainerStatus").put("PID", TASK_PID).put("ContainerID", "c" + FakeStore.idOf(task));
             task.path(ENDPOINT)
                     .path("Ports")
                     .valueStream()
@@ -333,8 +318,7 @@ final class FakeTasks {
         }
         if (!status.equals(task.path("Status"))) {
             task.set("Status", status);
-            task.put("DesiredState", desiredState);
-            store.saveTask(task, !desiredState.equals("shutdown"));
+            store.save("tasks", task);
         }
     }
 }

@@ -80,14 +80,17 @@ class NetworkReplacementTest {
     @Test
     void a_rolled_back_service_fails_the_removal_and_is_named() throws Exception {
         Fleet fleet = fleetWithReplacedNetwork();
-        createService(fleet, List.of(id(fleet, NET)), true);
-        fleet.swarmOf("a").byHand("services", "web", service -> setUpdateState(service, "updating"));
-        fleet.context.onPause(() ->
-                fleet.swarmOf("a").byHand("services", "web", service -> setUpdateState(service, "rollback_completed")));
+        createService(fleet, List.of(id(fleet, DEPOSED)), true);
+        fleet.swarmOf("a").byHand("services", "web", service -> {
+            service.withObject("/Spec/UpdateConfig").put("FailureAction", "rollback");
+            service.withObject("/Spec/TaskTemplate/ContainerSpec").put("Image", "web:1");
+        });
+        fleet.swarmOf("a").reconcile();
+        fleet.swarmOf("a").lacks("web:1");
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new LeaveDeposedNetwork(NET))))
                 .hasMessageContaining(
-                        "Service web did not detach from the deposed network front. Its update state is rollback_completed");
+                        "Service web did not detach from the deposed network front. Its update state is rollback_paused");
     }
 
     @Test
@@ -137,10 +140,6 @@ class NetworkReplacementTest {
     private List<Step> removalSteps(Entries before) {
         return type.deleteSteps(
                 new Change.Delete(NET, before, "it was replaced"), new FakePlanContext().withDesired(NET, ATTACHABLE));
-    }
-
-    private static void setUpdateState(ObjectNode service, String state) {
-        service.putObject("UpdateStatus").put("State", state);
     }
 
     private static void createService(Fleet fleet, List<String> networks, boolean managed) throws Exception {

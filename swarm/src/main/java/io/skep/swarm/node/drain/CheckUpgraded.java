@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -99,7 +100,9 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                 context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
         for (ObjectNode task : nodeTasks) {
-            boolean shouldRun = task.path("DesiredState").asString("").equals("running")
+            // A task that keeps failing is "ready" for most of the time, while it waits out the restart delay.
+            boolean shouldRun = Set.of("ready", "running")
+                            .contains(task.path("DesiredState").asString(""))
                     && !wasDegraded(snapshot, task.path("ServiceID").asString(""));
             if (shouldRun && !ReplicaStatus.isRunning(task)) {
                 return Optional.of("a task on the node is " + ReplicaStatus.describeTask(task));

@@ -31,7 +31,8 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
         return of(task.path("Spec"), task.path("Status").path("PortStatus").path("Ports"));
     }
 
-    static TaskClaim of(JsonNode template, JsonNode ports) {
+    /** Reads what a task with this template and these published ports holds. */
+    public static TaskClaim of(JsonNode template, JsonNode ports) {
         JsonNode reservations = template.path("Resources").path("Reservations");
         return new TaskClaim(
                 reservations.path("NanoCPUs").asLong(0),

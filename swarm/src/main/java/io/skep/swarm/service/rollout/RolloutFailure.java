@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the exception for a failed rollout, including the output of the task that failed last. */
@@ -36,33 +37,52 @@ public final class RolloutFailure {
     static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status)
             throws InterruptedException {
         List<String> output;
+        String reason = status.reason();
         try {
+            if (status.outcome().equals("paused") || status.outcome().equals("rolled-back")) {
+                // The swarm may have given up on the update before any poll saw the task that made it do so.
+                reason += Managers.executeOnce(context, manager -> lastTaskError(manager, name))
+                        .filter(error -> !status.reason().contains(error))
+                        .map(error -> ". The last task that failed: " + error)
+                        .orElse("");
+            }
             output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
         } catch (RemoteException failure) {
             output = List.of("warning: the logs of " + name + " could not be read: " + ErrorText.of(failure));
         }
         String hint = output.isEmpty() ? "" : ". For the full logs, run: skep logs " + name;
-        return new ConvergenceException(status.reason() + hint, status.outcome(), output);
+        return new ConvergenceException(reason + hint, status.outcome(), output);
     }
 
-    /**
-     * Returns the output of the task that failed last. All tasks are considered, because after a rollback that task no
-     * longer has the current spec.
-     */
+    /** Returns the newest task that passes the test. After a rollback, a task that failed no longer has the current spec. */
+    private static Optional<ObjectNode> lastTask(EngineReader manager, ObjectNode service, Predicate<ObjectNode> test)
+            throws RemoteException, InterruptedException {
+        return manager
+                .list(ApiPath.to("/tasks")
+                        .withFilters(
+                                Map.of("service", List.of(service.path("ID").asString("")))))
+                .stream()
+                .filter(test)
+                .max(Comparator.comparingLong(
+                        task -> task.path("Version").path("Index").asLong(0)));
+    }
+
+    private static Optional<String> lastTaskError(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
+        Optional<ObjectNode> service = Services.find(manager, name);
+        return service.isEmpty()
+                ? Optional.empty()
+                : lastTask(manager, service.get(), task -> taskError(task).isPresent())
+                        .flatMap(RolloutFailure::taskError);
+    }
+
     private static List<String> lastFailedTaskOutput(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = Services.find(manager, name);
         if (service.isEmpty()) {
             return List.of();
         }
-        Optional<ObjectNode> failed = manager
-                .list(ApiPath.to("/tasks")
-                        .withFilters(Map.of(
-                                "service", List.of(service.get().path("ID").asString("")))))
-                .stream()
-                .filter(RolloutFailure::endedUnexpectedly)
-                .max(Comparator.comparingLong(
-                        task -> task.path("Version").path("Index").asLong(0)));
+        Optional<ObjectNode> failed = lastTask(manager, service.get(), RolloutFailure::endedUnexpectedly);
         if (failed.isEmpty()) {
             return List.of();
         }

@@ -162,7 +162,12 @@ class DrainForUpgradeTest {
         fleet.context.run(drainSteps(B, "start-first"));
 
         assertThat(replicas(fleet, "web")).isEqualTo(3);
-        assertThat(fleet.swarmOf("a").objects("services").toString()).doesNotContain("io.skep.surge");
+        assertThat(fleet.swarmOf("a")
+                        .objects("services")
+                        .getFirst()
+                        .path("Spec")
+                        .toString())
+                .doesNotContain("io.skep.surge");
     }
 
     @Test
@@ -280,23 +285,22 @@ class DrainForUpgradeTest {
     @Test
     void a_global_service_whose_task_never_ran_on_the_node_does_not_stop_the_upgrade() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
-        String agent = createGlobalService(fleet, "agent", "pending");
-        createGlobalService(fleet, "other", "running");
+        createGlobalService(fleet, "agent", 1L << 40);
+        createGlobalService(fleet, "other", 0);
 
         fleet.context.run(List.of(new SnapshotServices(B)));
         fleet.context.run(List.of(new CheckUpgraded(B, "")));
 
         assertThat(fleet.context.lines())
-                .anyMatch(line ->
-                        line.contains("a task of service agent on b is pending even before the node is drained"));
+                .anyMatch(line -> line.contains("a task of service agent on b is pending")
+                        && line.endsWith("even before the node is drained"));
 
         fleet.context.run(List.of(new SnapshotServices(B)));
-        fleet.swarmOf("a").objects("tasks").stream()
-                .filter(task -> !task.path("ServiceID").asString("").equals(agent))
-                .forEach(task -> setTaskState(fleet, task.path("ID").asString(""), "rejected"));
+        fleet.swarmOf("a").lacks("other:1");
+        fleet.engine("b").restart();
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new CheckUpgraded(B, ""))))
-                .hasMessageContaining("after the engine restart on b, a task on the node is rejected");
+                .hasMessageContaining("after the engine restart on b, a task on the node is ready");
     }
 
     @Test
@@ -395,27 +399,12 @@ class DrainForUpgradeTest {
     }
 
     /** Creates a global service with one task on b, and returns the service ID. */
-    private static String createGlobalService(Fleet fleet, String name, String state) {
+    private static void createGlobalService(Fleet fleet, String name, long reservedMemory) {
         ObjectNode spec = EngineJson.object().put("Name", name);
-        spec.set("Mode", EngineJson.object().set("Global", EngineJson.object()));
-        ObjectNode placement = EngineJson.object();
-        placement.set("Constraints", EngineJson.array().add("node.role==nobody"));
-        spec.set("TaskTemplate", EngineJson.object().set("Placement", placement));
-        String service = fleet.swarmOf("a").makeByHand("services", spec);
-        String id = fleet.swarmOf("a").makeByHand("tasks", EngineJson.object().put("Name", name + ".1"));
-        fleet.swarmOf("a").byHand("tasks", id, task -> {
-            task.put("ServiceID", service).put("NodeID", id(fleet, B));
-            task.set("Spec", spec.path("TaskTemplate").deepCopy());
-        });
-        setTaskState(fleet, id, state);
-        return service;
-    }
-
-    private static void setTaskState(Fleet fleet, String task, String state) {
-        fleet.swarmOf("a").byHand("tasks", task, object -> {
-            object.put("DesiredState", "running");
-            object.set("Status", EngineJson.object().put("State", state));
-        });
+        spec.withObject("/Mode/Global");
+        spec.withObject("/TaskTemplate/ContainerSpec").put("Image", name + ":1");
+        spec.withObject("/TaskTemplate/Resources/Reservations").put("MemoryBytes", reservedMemory);
+        fleet.swarmOf("a").makeByHand("services", spec);
     }
 
     private static List<Step> drainSteps(Address node, String surge) {

@@ -36,7 +36,7 @@ class JobTest {
 
         fleet.context.run(create(job));
 
-        assertThat(fleet.context.lines()).contains("migrate.3 on a complete");
+        assertThat(fleet.context.lines()).contains("migrate.2 on b complete");
         assertThat(EngineJson.write(fleet.swarmOf("a")
                         .objects("services")
                         .getFirst()

@@ -119,13 +119,14 @@ class ServiceLifecycleTest {
         fleet.context.run(create(spec(2)));
         Entries next = spec(2).with("image", Values.text("web:9"));
         fleet.swarmOf("a").lacks("web:9");
-        assertThatThrownBy(() -> fleet.context.run(update(next, List.of()))).hasMessageContaining("web:9");
-        setUpdateState(fleet, "paused");
+        assertThatThrownBy(() -> fleet.context.run(update(next, List.of())))
+                .hasMessageContaining("state paused")
+                .hasMessageContaining("No such image: web:9");
         fleet.swarmOf("a").has("web:9");
 
         fleet.context.run(update(next, List.of()));
         assertThat(fleet.swarmOf("a").objects("services")).singleElement().satisfies(service -> {
-            assertThat(service.has("UpdateStatus")).isFalse();
+            assertThat(service.at("/UpdateStatus/State").asString()).isEqualTo("completed");
             assertThat(service.path("Spec")
                             .path("TaskTemplate")
                             .path("ForceUpdate")

@@ -1,0 +1,191 @@
+package io.skep.swarm.fake;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Rolls out the updates and rollbacks of a fake swarm's services. Nothing takes time, so an update ends in the round in
+ * which it starts, unless a new task finds no node. Guarded by the lock of the {@link FakeSwarm}.
+ *
+ * <p>Source: SwarmKit's manager/orchestrator/update/updater.go.
+ */
+final class FakeUpdates {
+    private static final String STATUS = "UpdateStatus";
+    private static final String PREVIOUS = "PreviousSpec";
+
+    /** Holds the number of slots to update, and of the new tasks that have failed. */
+    private static final String PROGRESS = "UpdateProgress";
+
+    /** Marks a task that an update is waiting for. */
+    private static final String AWAITED = "Awaited";
+
+    private final FakeStore store;
+    private final FakeTasks tasks;
+
+    FakeUpdates(FakeStore store, FakeTasks tasks) {
+        this.store = store;
+        this.tasks = tasks;
+    }
+
+    /** Gives a service a new spec, which ends the update in progress. Any update runs a job again. */
+    static void setSpec(ObjectNode service, JsonNode spec) {
+        service.set(PREVIOUS, service.path("Spec"));
+        service.set("Spec", spec);
+        service.put(FakeTasks.SPEC_VERSION, service.path(FakeTasks.SPEC_VERSION).asInt(0) + 1);
+        service.remove(List.of(STATUS, PROGRESS));
+        FakeJobs.startIteration(service);
+    }
+
+    /** Exchanges a service's spec with its previous one. */
+    static void rollBack(ObjectNode service, String message) {
+        setSpec(service, service.path(PREVIOUS));
+        service.putObject(STATUS).put("State", "rollback_started").put("Message", message);
+    }
+
+    static boolean isRollingBack(JsonNode service) {
+        return stateOf(service).equals("rollback_started");
+    }
+
+    /** Updates as many of the slots as it can. Returns whether that failed, and the service has its previous spec again. */
+    boolean advance(ObjectNode service, List<List<ObjectNode>> slots) {
+        if (stateOf(service).endsWith("paused")) {
+            return false;
+        }
+        JsonNode config = service.path("Spec").path(isRollingBack(service) ? "RollbackConfig" : "UpdateConfig");
+        boolean startsFirst = config.path("Order").asString("").equals("start-first");
+        List<Replacement> batch = new ArrayList<>();
+        Deque<List<ObjectNode>> outdated = new ArrayDeque<>();
+        for (List<ObjectNode> slot : slots) {
+            ObjectNode newest = slot.getLast();
+            if (newest.path(AWAITED).asInt(-1)
+                    == service.path(FakeTasks.SPEC_VERSION).asInt(0)) {
+                batch.add(new Replacement(slot.subList(0, slot.size() - 1), newest));
+            } else if (slot.size() > 1 || !tasks.isUpToDate(service, newest)) {
+                outdated.add(slot);
+            }
+        }
+        if (!outdated.isEmpty() && !service.has(PROGRESS)) {
+            service.putObject(PROGRESS).put("Slots", outdated.size());
+            if (!service.has(STATUS)) {
+                setStatus(service, "updating", "update in progress");
+            }
+        }
+        int parallelism = config.isObject() ? config.path("Parallelism").asInt(0) : 1;
+        int waiting;
+        do {
+            while (!outdated.isEmpty() && (parallelism == 0 || batch.size() < parallelism)) {
+                begin(service, outdated.remove(), startsFirst).ifPresent(batch::add);
+            }
+            waiting = batch.size();
+            Optional<ObjectNode> failed = Optional.empty();
+            for (Replacement replacement : List.copyOf(batch)) {
+                if (finish(service, replacement, startsFirst)) {
+                    batch.remove(replacement);
+                    if (FakeTasks.hasEnded(replacement.task()) && exceedsFailureRatio(service, config)) {
+                        failed = Optional.of(replacement.task());
+                    }
+                }
+            }
+            if (failed.isPresent() && !config.path("FailureAction").asString("").equals("continue")) {
+                return giveUp(service, config, failed.get());
+            }
+        } while (batch.size() < waiting);
+        if (batch.isEmpty() && isRollingBack(service)) {
+            setStatus(service, "rollback_completed", "rollback completed");
+        } else if (batch.isEmpty() && stateOf(service).equals("updating")) {
+            setStatus(service, "completed", "update completed");
+        }
+        return false;
+    }
+
+    private record Replacement(List<ObjectNode> old, ObjectNode task) {}
+
+    /**
+     * Creates a slot's new task, unless it has one. The scheduler sees that task while the old one still holds its ports
+     * and reservations, whatever the order.
+     */
+    private Optional<Replacement> begin(JsonNode service, List<ObjectNode> slot, boolean startsFirst) {
+        Optional<ObjectNode> current = slot.stream()
+                .filter(task -> FakeTasks.isWanted(task) && tasks.isUpToDate(service, task))
+                .findFirst();
+        if (current.isPresent()) {
+            slot.stream().filter(task -> !task.equals(current.get())).forEach(tasks::stop);
+            return Optional.empty();
+        }
+        ObjectNode first = slot.getFirst();
+        ObjectNode task = tasks.create(
+                service, FakeTasks.slotOf(first), FakeTasks.isGlobal(service) ? FakeTasks.nodeOf(first) : "");
+        task.put(AWAITED, service.path(FakeTasks.SPEC_VERSION).asInt(0));
+        if (!startsFirst) {
+            slot.forEach(old -> tasks.desire(old, "shutdown"));
+        }
+        tasks.place(task);
+        return Optional.of(new Replacement(slot, task));
+    }
+
+    /** Starts a slot's new task. Returns false if it has no node yet. */
+    private boolean finish(JsonNode service, Replacement replacement, boolean startsFirst) {
+        ObjectNode task = replacement.task();
+        replacement.old().forEach(tasks::settle);
+        tasks.start(task);
+        if (FakeTasks.awaitsNode(task)) {
+            return false;
+        }
+        task.remove(AWAITED);
+        store.save("tasks", task);
+        if (startsFirst && hasRun(task)) {
+            replacement.old().forEach(tasks::stop);
+        }
+        if (FakeTasks.hasEnded(task)) {
+            tasks.restart(service, task);
+        }
+        return true;
+    }
+
+    /** A program that exits at once was "running" for a moment, unless the swarm waited for its health check. */
+    private static boolean hasRun(JsonNode task) {
+        String check = task.at("/Spec/ContainerSpec/Healthcheck/Test/0").asString("NONE");
+        return FakeTasks.isRunning(task) || (!FakeTasks.state(task).equals("rejected") && check.equals("NONE"));
+    }
+
+    private static boolean exceedsFailureRatio(ObjectNode service, JsonNode config) {
+        ObjectNode progress = service.withObjectProperty(PROGRESS);
+        int failures = progress.path("Failures").asInt(0) + 1;
+        progress.put("Failures", failures);
+        return (float) failures / progress.path("Slots").asInt(1)
+                > (float) config.path("MaxFailureRatio").asDouble(0);
+    }
+
+    private boolean giveUp(ObjectNode service, JsonNode config, JsonNode failed) {
+        String cause = " due to failure or early termination of task " + FakeStore.idOf(failed);
+        boolean rollsBack = config.path("FailureAction").asString("").equals("rollback");
+        if (isRollingBack(service)) {
+            setStatus(service, "rollback_paused", (rollsBack ? "rollback" : "update") + " paused" + cause);
+        } else if (rollsBack && service.has(PREVIOUS)) {
+            store.update("services", FakeStore.idOf(service), stored -> {
+                rollBack(stored, "update rolled back" + cause);
+                stored.remove(PREVIOUS);
+            });
+            return true;
+        } else {
+            setStatus(service, "paused", "update paused" + cause);
+        }
+        return false;
+    }
+
+    private void setStatus(JsonNode service, String state, String message) {
+        store.update(
+                "services",
+                FakeStore.idOf(service),
+                stored -> stored.putObject(STATUS).put("State", state).put("Message", message));
+    }
+
+    private static String stateOf(JsonNode service) {
+        return service.path(STATUS).path("State").asString("");
+    }
+}
