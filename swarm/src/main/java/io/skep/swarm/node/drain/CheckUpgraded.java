@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -100,9 +99,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                 context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
         for (ObjectNode task : nodeTasks) {
-            // A task that keeps failing is "ready" for most of the time, while it waits out the restart delay.
-            boolean shouldRun = Set.of("ready", "running")
-                            .contains(task.path("DesiredState").asString(""))
+            boolean shouldRun = task.path("DesiredState").asString("").equals("running")
                     && !wasDegraded(snapshot, task.path("ServiceID").asString(""));
             if (shouldRun && !ReplicaStatus.isRunning(task)) {
                 return Optional.of("a task on the node is " + ReplicaStatus.describeTask(task));
@@ -120,7 +117,12 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                 return Optional.of("service " + service.describe());
             }
         }
-        return Optional.empty();
+        // A task that keeps failing is meant to be "ready" for most of the time, while it waits out the restart delay.
+        return nodeTasks.stream()
+                .filter(task -> task.path("DesiredState").asString("").equals("ready"))
+                .filter(task -> !wasDegraded(snapshot, task.path("ServiceID").asString("")))
+                .findFirst()
+                .map(_ -> "a task on the node has ended and waits to be restarted");
     }
 
     /**

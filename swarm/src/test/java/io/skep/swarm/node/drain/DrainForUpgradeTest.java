@@ -300,7 +300,7 @@ class DrainForUpgradeTest {
         fleet.engine("b").restart();
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new CheckUpgraded(B, ""))))
-                .hasMessageContaining("after the engine restart on b, a task on the node is ready");
+                .hasMessageContaining("after the engine restart on b, a task on the node has ended");
     }
 
     @Test
