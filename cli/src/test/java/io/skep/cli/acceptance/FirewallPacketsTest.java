@@ -85,6 +85,33 @@ class FirewallPacketsTest {
             }
             """.formatted(FIREWALL);
 
+    private static final String ROUTED = """
+            skep { name = "packets" }
+            archive "web" {
+              file  = "images/web.tar"
+              build = ["sh", "../images/make-image.sh", "images/web.tar", "web:1", "busybox-static"]
+            }
+            host "alpha" {
+              driver "lab" {
+                system       = "debian:trixie"
+                engine_suite = "sid"
+                with_engine  = true
+                subnet       = "10.229.77.0/24"
+                address      = "10.229.77.10"
+              }
+              engine { preload = [archive.web.file] }
+              firewall {
+                allow { ports = ["8080"] }
+              }
+            }
+            host "outside" {
+              driver "lab" {
+                subnet  = "10.229.77.0/24"
+                address = "10.229.77.30"
+              }
+            }
+            """;
+
     private static final String ALPHA = "10.229.77.10";
     private static final String ALPHA6 = "fd77::10";
     private static final String NO_ROLE = "# beta's role";
@@ -159,6 +186,49 @@ class FirewallPacketsTest {
         assertThat(probe("outside", ALPHA, 22, 2377, 8082, 8111)).noneMatch(line -> line.endsWith("dropped"));
         assertThat(sh("alpha", "nft list tables; ls -R /etc/skep /etc/systemd/system"))
                 .noneMatch(line -> line.contains("firewall") || line.contains("inet skep"));
+    }
+
+    @Test
+    void routed_bridges_and_dhcpv6_relays_get_through_and_an_outdated_host_is_updated(@TempDir Path root)
+            throws Exception {
+        Skep skep = Example.fromText(ROUTED, "packets", root).skep();
+        skep.succeed("apply", "-auto-approve");
+        sh("alpha", """
+                set -e
+                docker network create --subnet 10.229.78.0/24 -o com.docker.network.bridge.gateway_mode_ipv4=routed routed
+                docker network create --subnet 10.229.79.0/24 translated
+                serve='httpd -p 8080; exec httpd -f -p 8081'
+                docker run -d --network routed --ip 10.229.78.2 -p 8080 -p 8081 web:1 sh -c "$serve"
+                docker run -d --network translated --ip 10.229.79.2 -p 9090:8080 web:1 sh -c "$serve"
+                """);
+        sh("outside", "ip route add 10.229.78.0/23 via " + ALPHA);
+
+        assertThat(probe("outside", "10.229.78.2", 8080, 8081)).containsExactly("8080 open", "8081 dropped");
+        assertThat(probe("outside", "10.229.79.2", 8080)).containsExactly("8080 dropped");
+        assertThat(probe("outside", ALPHA, 9090)).containsExactly("9090 dropped");
+
+        addIpv6("alpha", "fe80::10");
+        addIpv6("outside", "fd77::30");
+        sh("alpha", """
+                nft 'add table inet probe; add chain inet probe input { type filter hook input priority -5; }
+                  add rule inet probe input udp dport 546 counter'
+                """);
+        Lab.await("a reply from a global address arrives", () -> {
+            sh("outside", """
+                    perl -MSocket=:all -e 'socket(S, AF_INET6, SOCK_DGRAM, 0)
+                      && bind(S, pack_sockaddr_in6(547, inet_pton(AF_INET6, "fd77::30")))
+                      && send(S, "reply", 0, pack_sockaddr_in6(546, inet_pton(AF_INET6, "fe80::10"), shift)) or die $!' \\
+                      "$(cat /sys/class/net/eth0/ifindex)"
+                    """);
+            return sh("alpha", "nft list table inet probe").stream()
+                    .anyMatch(line -> line.matches(".*packets [1-9].*"));
+        });
+
+        List<String> engine = sh("alpha", "echo '# earlier' >> /etc/skep/firewall/control; pidof dockerd");
+        assertThat(skep.succeed("apply", "-auto-approve")).contains("outdated");
+        skep.succeed("plan", "-detailed-exitcode");
+        assertThat(sh("alpha", "pidof dockerd")).isEqualTo(engine);
+        assertThat(probe("outside", "10.229.78.2", 8080)).containsExactly("8080 open");
     }
 
     private void assertClosedToOutside() throws InterruptedException {

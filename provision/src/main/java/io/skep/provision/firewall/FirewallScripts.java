@@ -13,8 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The commands that change a host's firewall. New rules start as a trial that exists only in {@code /run}, so both a
- * timer and a reboot undo them. A confirmation stores them in {@code /etc}, from where they are loaded at boot.
+ * The commands that change a host's firewall. New rules start as a trial, which both a timer and a reboot undo. A
+ * confirmation stores them as the rules that are loaded at boot.
+ *
+ * <p>Under SELinux, an {@code nft} that a service starts may use files in {@code /etc} and pipes, but nothing in {@code
+ * /run}. Loading writes only to {@code /run}, so it works with a full or read-only disk.
  */
 final class FirewallScripts {
 
@@ -24,7 +27,7 @@ final class FirewallScripts {
     private static final String CONTROL_PATH = DIRECTORY + "/control";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final String CONTROL = """
+    static final String CONTROL = """
             # Managed by skep. `sh control load` restores the confirmed rules.
             set -eu
             umask 077
@@ -34,11 +37,28 @@ final class FirewallScripts {
             mkdir -p $run
             exec 9> $run/lock
             flock 9
-            record() { nft list table inet skep > $run/loaded; }
-            apply() { cat "$1" $etc/members.nft > $run/next.nft; nft -f $run/next.nft; record; }
+            nft() { command nft "$@" 9>&-; }
+            record() { live=$(nft list table inet skep); printf '%s\\n' "$live" > $run/loaded; }
+            # Before Engine 28, whoever may route to a listed port of a bridge also reaches the containers behind NAT.
+            direct() {
+              major=$(dockerd --version 2> /dev/null 9>&- | sed -n 's/^Docker version \\([0-9]*\\).*/\\1/p')
+              if [ "${major:-0}" -ge 28 ]; then closed='oifname != "br-*"'; else closed=; fi
+              echo "add chain inet skep direct; flush chain inet skep direct; add rule inet skep direct $closed jump to_containers"
+            }
+            apply() { nft "include \\"$1\\"; include \\"$etc/members.nft\\"; $(direct)"; record; }
+            # Changes a loaded table, without hiding that someone has edited it.
+            amend() {
+              live=$(nft list table inet skep 2> /dev/null) || return 0
+              if [ "$live" = "$(cat $run/loaded 2> /dev/null)" ]; then
+                nft "$1"
+                record
+              elif nft list set inet skep members4 > /dev/null 2>&1 && nft list set inet skep members6 > /dev/null 2>&1; then
+                nft "$1"
+              fi
+            }
             unload() { if nft list table inet skep > /dev/null 2>&1; then nft delete table inet skep; fi; }
             load() { if [ -e $etc/rules.nft ]; then apply $etc/rules.nft; else unload; fi; rm -f $run/trial; }
-            store() { cp "$1" "$2.new"; sync "$2.new"; mv "$2.new" "$2"; sync $etc; }
+            store() { sync "$1"; mv "$1" "$2"; sync $etc; }
             is_trial() { [ "$(cat $run/trial 2> /dev/null)" = "$1" ]; }
             receive() {
               cat > "$1"
@@ -46,19 +66,13 @@ final class FirewallScripts {
             }
             case $1 in
               load) load ;;
+              engine) amend "$(direct)" ;;
               members)
-                receive $run/members.nft
-                if live=$(nft list table inet skep 2> /dev/null); then
-                  if [ "$live" = "$(cat $run/loaded 2> /dev/null)" ]; then
-                    nft -f $run/members.nft
-                    record
-                  elif nft list set inet skep members4 > /dev/null 2>&1 && nft list set inet skep members6 > /dev/null 2>&1; then
-                    nft -f $run/members.nft
-                  fi
-                fi
-                store $run/members.nft $etc/members.nft ;;
+                receive $etc/members.new
+                amend "include \\"$etc/members.new\\""
+                store $etc/members.new $etc/members.nft ;;
               try)
-                receive $run/trial.nft
+                receive $etc/trial.nft
                 id=$(date +%s)-$$
                 if [ -d /run/systemd/system ]; then
                   systemd-run --quiet --unit "skep-firewall-undo-$id" /bin/sh $etc/control watch "$id" 9>&-
@@ -66,11 +80,11 @@ final class FirewallScripts {
                   setsid sh $etc/control watch "$id" < /dev/null > /dev/null 2>&1 9>&- &
                 fi
                 echo "$id" > $run/trial
-                apply $run/trial.nft
+                apply $etc/trial.nft
                 echo "$id" ;;
               confirm)
                 is_trial "$2" || { echo 'the time to confirm them had passed' >&2; exit 1; }
-                store $run/trial.nft $etc/rules.nft
+                store $etc/trial.nft $etc/rules.nft
                 rm $run/trial ;;
               undo) if is_trial "$2"; then load; fi ;;
               remove) unload; rm -rf $etc $run ;;
@@ -80,13 +94,12 @@ final class FirewallScripts {
     /**
      * Installs the control script and the service that runs it at boot. The distribution's nftables service flushes
      * every table when it starts, reloads or stops, so a drop-in makes it load the rules again. A dependency between the
-     * units would miss a reload that arrives while this service is starting.
+     * units would miss a reload that arrives while this service is starting. Another drop-in adapts the rules to the
+     * version of the engine that starts. The script is written last, because it marks the installation as current.
      */
     static final Command INSTALL = Command.mutating("sh", "-c", """
         set -eu
         mkdir -p /etc/skep/firewall
-        printf %s "$1" > /etc/skep/firewall/control.new
-        mv /etc/skep/firewall/control.new /etc/skep/firewall/control
         if [ -d /run/systemd/system ]; then
           cat > /etc/systemd/system/skep-firewall.service << 'END'
         [Unit]
@@ -104,12 +117,16 @@ final class FirewallScripts {
         [Install]
         WantedBy=multi-user.target
         END
-          mkdir -p /etc/systemd/system/nftables.service.d
+          mkdir -p /etc/systemd/system/nftables.service.d /etc/systemd/system/docker.service.d
           cat > /etc/systemd/system/nftables.service.d/skep-firewall.conf << 'END'
         [Service]
         ExecStartPost=-/bin/sh /etc/skep/firewall/control load
         ExecReload=-/bin/sh /etc/skep/firewall/control load
         ExecStopPost=-/bin/sh /etc/skep/firewall/control load
+        END
+          cat > /etc/systemd/system/docker.service.d/skep-firewall.conf << 'END'
+        [Service]
+        ExecStartPre=-/bin/sh /etc/skep/firewall/control engine
         END
           systemctl daemon-reload
           systemctl enable --quiet skep-firewall
@@ -123,14 +140,19 @@ final class FirewallScripts {
           chmod 755 /etc/init.d/skep-firewall
           rc-update add skep-firewall default
         fi
+        printf %s "$1" > /etc/skep/firewall/control.new
+        sync /etc/skep/firewall/control.new
+        mv /etc/skep/firewall/control.new /etc/skep/firewall/control
         """, "sh", CONTROL);
 
     static final Command REMOVE = Command.mutating("sh", "-c", """
         set -eu
         if [ -e /etc/systemd/system/skep-firewall.service ]; then
           systemctl disable --quiet --now skep-firewall
-          rm -f /etc/systemd/system/nftables.service.d/skep-firewall.conf
-          [ ! -d /etc/systemd/system/nftables.service.d ] || rmdir --ignore-fail-on-non-empty /etc/systemd/system/nftables.service.d
+          for directory in /etc/systemd/system/nftables.service.d /etc/systemd/system/docker.service.d; do
+            rm -f $directory/skep-firewall.conf
+            [ ! -d $directory ] || [ -n "$(ls -A $directory)" ] || rmdir $directory
+          done
           rm /etc/systemd/system/skep-firewall.service
           systemctl daemon-reload
         fi

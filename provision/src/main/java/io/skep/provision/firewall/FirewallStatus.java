@@ -29,8 +29,8 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
         ! command -v nft > /dev/null || echo nft
         [ -d /etc/skep/firewall ] || exit 0
         echo installed
-        for name in rules members; do
-          echo "$name $(sha256sum 2> /dev/null < "/etc/skep/firewall/$name.nft" | cut -d ' ' -f 1)"
+        for name in control rules.nft members.nft; do
+          echo "${name%.nft} $(sha256sum 2> /dev/null < "/etc/skep/firewall/$name" | cut -d ' ' -f 1)"
         done
         if live=$(nft list table inet skep 2> /dev/null); then
           echo loaded
@@ -56,7 +56,7 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
         return lines.contains(flag);
     }
 
-    /** Returns whether the file {@code rules} or {@code members} has this content. */
+    /** Returns whether the file {@code control}, {@code rules} or {@code members} has this content. */
     boolean hasFile(String name, String content) {
         return has(name + " " + digest(content));
     }

@@ -84,6 +84,8 @@ public final class FirewallType implements ResourceType {
         Value summary;
         if (!status.has("loaded")) {
             summary = Values.text("not loaded");
+        } else if (!status.hasFile("control", FirewallScripts.CONTROL)) {
+            summary = Values.text("outdated");
         } else if (applied.isEmpty() || !status.has("intact")) {
             summary = Values.text("rules differ");
         } else if (!status.hasFile("members", FirewallScripts.file(Ruleset.members(members)))) {

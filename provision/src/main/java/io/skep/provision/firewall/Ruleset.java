@@ -35,6 +35,7 @@ final class Ruleset {
                 %s}
                 """.formatted(chain("from_containers", bridgeRules("iifname", "accept", host))
                 + chain("to_containers", bridgeRules("oifname", "drop", host))
+                + chain("direct", List.of())
                 + chain("swarm", swarmRules(spec))
                 + chain("input", inputRules(spec, host))
                 + chain("forward", forwardRules(spec)));
@@ -78,7 +79,7 @@ final class Ruleset {
                 "ct state established,related accept",
                 "meta l4proto { 1, 58 } accept", // ICMP and ICMPv6; minimal systems have no /etc/protocols
                 "meta nfproto ipv4 udp sport 67 udp dport 68 accept",
-                "ip6 saddr fe80::/10 udp dport 546 accept",
+                "ip6 daddr fe80::/10 udp dport 546 accept", // DHCPv6; a server or relay may answer from any address
                 "jump from_containers"));
         TreeSet<Long> adminPorts = new TreeSet<>(host.sshPorts());
         Values.longOf(spec, FirewallBlock.TLS_PORT).ifPresent(port -> {
@@ -94,20 +95,22 @@ final class Ruleset {
 
     /**
      * Docker translates the destination of a published port before any filter runs, and then forwards the packet. The
-     * port that the client asked for is known only to connection tracking.
+     * port that the client asked for is known only to connection tracking. A neighbor can also route packets straight to
+     * a container's address, which is how a bridge in gateway mode {@code routed} publishes ports. The control script
+     * fills the chain {@code direct} with the bridges that stay closed to such packets.
      */
     private static List<String> forwardRules(Entries spec) {
         List<String> rules = new ArrayList<>(List.of(
                 "type filter hook forward priority -10; policy accept;",
                 "ct state established,related accept",
-                "jump from_containers"));
+                "jump from_containers",
+                "ct status & dnat == 0 jump direct"));
         rules.addAll(allowRules(
                 spec,
                 _ -> true,
-                port -> "ct status dnat meta l4proto " + protocolNumber(port) + " ct original proto-dst "
-                        + port.numbers()));
+                port -> "meta l4proto " + protocolNumber(port) + " ct original proto-dst " + port.numbers()));
         rules.add("ct status dnat drop");
-        rules.add("jump to_containers"); // a neighbor can route packets straight to a container's address
+        rules.add("jump to_containers");
         return rules;
     }
 

@@ -17,7 +17,7 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
     private static final String CONTROL = FirewallScripts.DIRECTORY + "/control";
     private static final String RULES = FirewallScripts.DIRECTORY + "/rules.nft";
     private static final String MEMBERS = FirewallScripts.DIRECTORY + "/members.nft";
-    private static final String TRIAL = "/run/skep-firewall/trial.nft";
+    private static final String TRIAL = FirewallScripts.DIRECTORY + "/trial.nft";
     private static final String TRIAL_ID = "1";
 
     /** Executes a command of this package, or returns empty for any other command. */
@@ -64,8 +64,24 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
         }
         String table = files.containsKey(TRIAL) ? "loaded\n" : files.containsKey(RULES) ? "loaded\nintact\n" : "";
         return "nft\ninstalled\nenabled\n" + table
-                + "rules " + FirewallStatus.digest(files.getOrDefault(RULES, "")) + "\n"
+                + "control " + FirewallStatus.digest(FirewallScripts.CONTROL) + "\n"
+                + "rules " + FirewallStatus.digest(migrate(files.getOrDefault(RULES, ""))) + "\n"
                 + "members " + FirewallStatus.digest(files.getOrDefault(MEMBERS, "")) + "\n";
+    }
+
+    /**
+     * Returns the current form of rules that an earlier release stored. A real host needs an apply to get them, but a
+     * simulated one has nothing to correct, and a stored fleet keeps its empty plan.
+     */
+    private static String migrate(String rules) {
+        return rules.contains("chain direct")
+                ? rules
+                : rules.replace("  chain swarm {", "  chain direct {\n  }\n  chain swarm {")
+                        .replace("ip6 saddr fe80::/10 udp dport 546", "ip6 daddr fe80::/10 udp dport 546")
+                        .replace("ct status dnat meta", "meta")
+                        .replaceFirst(
+                                "(?s)hook forward.*?jump from_containers\n",
+                                "$0    ct status & dnat == 0 jump direct\n");
     }
 
     private static Optional<CommandResult> success(String output) {
