@@ -83,6 +83,15 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                     "Overlay networks require vxlan. Virtual IPs and the routing mesh require ip_vs. Install the"
                             + " modules for this kernel, or use endpoint_mode = \"dnsrr\" and mode = \"host\""));
         }
+        if (inspection.appArmorUnused()) {
+            findings.add(
+                    new Finding(
+                            false,
+                            "apparmor",
+                            host,
+                            "the kernel has AppArmor, but containers run without its profile",
+                            "Install the package that has apparmor_parser (`apt-get install apparmor`), and restart the engine"));
+        }
         if (!inspection.resolvesRegistry()) {
             findings.add(new Finding(
                     false,

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param routes the networks that the host has routes to, such as {@code 10.0.0.0/24}
  * @param addresses the host's own addresses, without prefix lengths
  * @param disk the file system that holds, or will hold, the data root
+ * @param appArmorUnused whether the kernel has AppArmor, but the running engine does not confine containers with it
  */
 public record HostInspection(
         Duration clockSkew,
@@ -35,7 +36,8 @@ public record HostInspection(
         boolean resolvesRegistry,
         List<String> routes,
         List<String> addresses,
-        EngineDisk disk) {
+        EngineDisk disk,
+        boolean appArmorUnused) {
 
     /** Creates an inspection without file system details. */
     public HostInspection(
@@ -64,7 +66,8 @@ public record HostInspection(
                 resolvesRegistry,
                 routes,
                 addresses,
-                EngineDisk.UNKNOWN);
+                EngineDisk.UNKNOWN,
+                false);
     }
 
     /** Parses the output of {@link HostInspector#COMMAND}. */
@@ -98,7 +101,8 @@ public record HostInspection(
                         parseNumber(firstValue(lines, "inodes"), -1),
                         parseNumber(firstValue(lines, "all_inodes"), 0),
                         firstValue(lines, "images"),
-                        parseNumber(firstValue(lines, "images_disk"), -1)));
+                        parseNumber(firstValue(lines, "images_disk"), -1)),
+                firstValue(lines, "apparmor").equals("unused"));
     }
 
     private static String firstValue(Map<String, List<String>> lines, String key) {

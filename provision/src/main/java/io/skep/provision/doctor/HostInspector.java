@@ -8,6 +8,7 @@ import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.engine.daemon.Rootless;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -19,21 +20,22 @@ import java.util.regex.Pattern;
  */
 public final class HostInspector {
 
-    private static final Pattern CLOCK = Pattern.compile("(?m)^clock (\\d{10,16})$");
+    private static final Pattern CLOCK = Pattern.compile("(?m)^clock (\\d{1,12})$");
 
     /** The swarm error comes last because it can span several lines. */
     private static final String INFO_FORMAT = """
             root {{.DockerRootDir}}
             store {{.DriverStatus}}
+            security {{.SecurityOptions}}
             engine {{.ServerVersion}}
             node {{.Swarm.NodeAddr}}
             swarm {{.Swarm.LocalNodeState}} {{.Swarm.Error}}""";
 
     private static final String SCRIPT = TimeLimits.scaleScript("""
-            echo "clock $(date +%%s%%3N)"
+            echo "clock $(date +%%s)"
             info=
             if %s; then
-              info=$(timeout 20 docker info --format '%s' 2> /dev/null | head -n 5)
+              info=$(timeout 20 docker info --format '%s' 2> /dev/null | head -n 6)
             fi
             printf '%%s\\n' "$info"
             used=$(printf '%%s\\n' "$info" | sed -n 's/^root //p')
@@ -59,6 +61,9 @@ public final class HostInspector {
                 echo "images $images"
                 echo "images_disk $(echo "$other" | cut -d ' ' -f 4)"
               fi
+            fi
+            if [ -d /sys/kernel/security/apparmor ]; then
+              printf '%%s\\n' "$info" | grep '^security ' | grep -qvE 'name=(apparmor|rootless)' && echo "apparmor unused"
             fi
             echo "kernel $(uname -r)"
             node=$(printf '%%s\\n' "$info" | sed -n 's/^node //p')
@@ -107,17 +112,23 @@ public final class HostInspector {
         Instant before = now.get();
         CommandResult output = host.query(command(dataRoot));
         Instant after = now.get();
-        return HostInspection.parse(output.stdout(), clockSkew(output.stdout(), before, after));
+        return HostInspection.parse(
+                output.stdout(),
+                clockSkew(
+                        output.stdout(),
+                        before.truncatedTo(ChronoUnit.SECONDS),
+                        after.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     /**
      * Returns the host's clock skew. The host read its clock between {@code before} and {@code after}, so any time in
-     * that interval counts as zero skew.
+     * that interval counts as zero skew. It reports whole seconds, because fractions differ among implementations of
+     * {@code date}.
      */
     private static Duration clockSkew(String output, Instant before, Instant after) {
         Matcher clockLine = CLOCK.matcher(output);
         Optional<Instant> hostTime = clockLine.find()
-                ? Optional.of(Instant.ofEpochMilli(Long.parseLong(clockLine.group(1))))
+                ? Optional.of(Instant.ofEpochSecond(Long.parseLong(clockLine.group(1))))
                 : Optional.empty();
         if (hostTime.isEmpty()) {
             return Duration.ZERO;

@@ -44,9 +44,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
         Set<String> joining = new HashSet<>();
         checkedHosts.forEach((host, checked) -> {
             boolean joins = hosts.joining().contains(host);
-            // skep's firewall admits a joining host only during the apply.
-            boolean filtered = context.observed(host.as("firewall")) instanceof Observed.Present;
-            if (!filtered && (joins || hosts.members().contains(host))) {
+            if (joins || hosts.members().contains(host)) {
                 endpointFor(requirements, context, host, checked, joins).ifPresent(endpoints::add);
             }
             if (joins) {
@@ -85,7 +83,8 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                         defaultEndpoint.connection(),
                         address,
                         defaultEndpoint.localAddresses(),
-                        defaultEndpoint.manager()))
+                        defaultEndpoint.manager(),
+                        context.observed(host.as("firewall")) instanceof Observed.Present))
                 : Optional.empty();
     }
 

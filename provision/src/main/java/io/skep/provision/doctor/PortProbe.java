@@ -97,8 +97,16 @@ public final class PortProbe {
                 .map(port -> Integer.toString(port.number()))
                 .distinct()
                 .toList();
+        // Addresses that the receiver has too, such as those of Docker's bridges, are not a sender's.
+        List<String> admitted = endpoints.stream()
+                .filter(_ -> to.admitsSenders())
+                .flatMap(from -> Stream.concat(Stream.of(from.address()), from.localAddresses().stream()))
+                .filter(address -> !to.localAddresses().contains(address))
+                .distinct()
+                .toList();
         try {
-            receiverOutput.put(to.name(), query(to, PortScripts.receiver(token, datagrams, connections, numbers)));
+            receiverOutput.put(
+                    to.name(), query(to, PortScripts.receiver(token, datagrams, connections, numbers, admitted)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -21,14 +21,14 @@ public record PortProbeResult(String from, String to, SwarmPort port, PortState 
         return switch (state) {
             case OPEN -> Optional.empty();
             case BLOCKED ->
-                Optional.of(
-                        new Finding(
-                                true,
-                                "port",
-                                to,
-                                problem,
-                                "Open the port on " + to
-                                        + " and in any firewall between the hosts (check `iptables -L INPUT` and the cloud security group)"));
+                Optional.of(new Finding(
+                        true,
+                        "port",
+                        to,
+                        problem,
+                        "Open the port to " + from + " on " + to
+                                + " (check `ufw status`, `firewall-cmd --list-all` and `iptables -L INPUT`) and in any"
+                                + " firewall between the hosts, such as a cloud security group"));
             case UNKNOWN ->
                 Optional.of(new Finding(
                         false,

@@ -53,7 +53,22 @@ final class PortScripts {
             }
             """;
 
-    private static final String AS_ROOT = "if [ \"$(id -u)\" = 0 ]; then exec \"$@\"; else exec sudo -n \"$@\"; fi";
+    /**
+     * Runs the receiver, with a rule in skep's own firewall for as long as it takes. The shell outlives a lost
+     * connection, so the table always ends as it began.
+     */
+    private static final String WITH_RULE = """
+            rule=$1; shift
+            trap '' HUP PIPE
+            handle=
+            trap '[ -z "$handle" ] || nft delete rule inet skep input handle "$handle"' EXIT
+            trap 'exit 1' INT TERM
+            if [ -n "$rule" ] && nft list chain inet skep input > /dev/null 2>&1; then
+              added=$(nft --echo --handle "insert rule inet skep input $rule") || exit 1
+              handle=$(echo "$added" | sed -n 's/.* rule .*# handle //p')
+            fi
+            "$@"
+            """;
 
     private static final String SENDER_SCRIPT = """
             token=$1; me=$2; shift 2
@@ -70,7 +85,7 @@ final class PortScripts {
             """;
 
     /** The prefixes of the receiver and sender command lines. */
-    static final String RECEIVER_PREFIX = Command.quoteAll(List.of("sh", "-c", AS_ROOT));
+    static final String RECEIVER_PREFIX = Command.quoteAll(List.of("sh", "-c", WITH_RULE));
 
     static final String SENDER_PREFIX = Command.quoteAll(List.of("bash", "-c", SENDER_SCRIPT));
 
@@ -85,13 +100,21 @@ final class PortScripts {
      * @param expected the number of distinct UDP lines if nothing is blocked
      * @param connections the expected TCP connections, each a port and the sender's possible addresses, such as {@code
      *     2377/10.0.0.5,172.17.0.1}
+     * @param admitted the IPv4 addresses whose probes skep's firewall lets through meanwhile
      */
-    static Command receiver(String token, int expected, List<String> connections, List<String> ports) {
+    static Command receiver(
+            String token, int expected, List<String> connections, List<String> ports, List<String> admitted) {
+        String sources = "ip saddr { " + String.join(", ", admitted) + " }";
+        // The destination port of both TCP and UDP, in the notation that every version of nft knows.
+        String rule = admitted.isEmpty()
+                ? ""
+                : sources + " meta l4proto { 6, 17 } @th,16,16 { " + String.join(", ", ports) + " } accept";
         List<String> args = new ArrayList<>(List.of(
                 "sh",
                 "-c",
-                AS_ROOT,
+                WITH_RULE,
                 "sh",
+                rule,
                 "timeout",
                 Integer.toString(RECEIVE_SECONDS + 5),
                 "perl",

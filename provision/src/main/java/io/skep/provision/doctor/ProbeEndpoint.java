@@ -11,9 +11,22 @@ import java.util.List;
  * @param address the address at which other nodes reach the host
  * @param localAddresses all of the host's addresses, by which receivers recognize its packets
  * @param manager whether the host is, or will be, a manager
+ * @param admitsSenders whether skep's own firewall on the host lets the senders through while the probe lasts, as it
+ *     will once they have joined. The probe then shows what other firewalls do.
  */
 public record ProbeEndpoint(
-        String name, ReadOnlyConnection connection, String address, List<String> localAddresses, boolean manager) {
+        String name,
+        ReadOnlyConnection connection,
+        String address,
+        List<String> localAddresses,
+        boolean manager,
+        boolean admitsSenders) {
+
+    /** Creates an endpoint that is probed through all of its firewalls. */
+    public ProbeEndpoint(
+            String name, ReadOnlyConnection connection, String address, List<String> localAddresses, boolean manager) {
+        this(name, connection, address, localAddresses, manager, false);
+    }
 
     /**
      * Creates an endpoint for an inspected host. It uses the node's advertise address if there is one, and otherwise

@@ -57,7 +57,7 @@ public final class SimulatedInspection {
         return command.line().startsWith(HostInspector.COMMAND.line())
                 ? new CommandResult(
                         response.exitCode(),
-                        "clock " + clock.toEpochMilli() + "\n" + response.stdout(),
+                        "clock " + clock.getEpochSecond() + "\n" + response.stdout(),
                         response.stderr())
                 : response;
     }

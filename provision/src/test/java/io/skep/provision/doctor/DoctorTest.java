@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DoctorTest {
 
     private static final String HEALTHY = """
-            clock 1700000000500
+            clock 1700000000
             disk 20971520
             kernel 6.1.0
             engine 28.5.2
@@ -72,7 +72,7 @@ class DoctorTest {
     @Test
     void a_full_disk_a_wrong_clock_and_an_overlapping_pool_are_errors() throws Exception {
         HostInspection inspection = inspect(HEALTHY.replace("disk 20971520", "disk 1000")
-                .replace("clock 1700000000500", "clock 1700007200500")
+                .replace("clock 1700000000", "clock 1700007200")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
 
         assertThat(CHECKS.errors("a", inspection))
@@ -87,9 +87,16 @@ class DoctorTest {
     }
 
     @Test
+    void notices_a_clock_that_starts_in_1970() throws Exception {
+        assertThat(CHECKS.errors("a", inspect(HEALTHY.replace("clock 1700000000", "clock 42"))))
+                .extracting(Finding::message)
+                .containsExactly("the clock is 1699999958 s behind this machine's");
+    }
+
+    @Test
     void milder_problems_and_an_overlap_with_the_default_pool_are_warnings() throws Exception {
         HostInspection inspection = inspect(HEALTHY.replace("disk 20971520", "disk 1000000")
-                .replace("clock 1700000000500", "clock 1699999940500")
+                .replace("clock 1700000000", "clock 1699999940")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
 
         assertThat(HostChecks.of(List.of(), List.of()).of("a", inspection))
@@ -268,10 +275,9 @@ class DoctorTest {
 
     @Test
     void probe_commands_pass_their_arguments_in_order() {
-        assertThat(PortScripts.receiver("word", 3, List.of("2377/10.9.0.2"), List.of("2377", "7946"))
+        assertThat(PortScripts.receiver("word", 3, List.of("2377/10.9.0.2"), List.of("2377", "7946"), List.of())
                         .line())
-                .startsWith(
-                        "sh -c 'if [ \"$(id -u)\" = 0 ]; then exec \"$@\"; else exec sudo -n \"$@\"; fi' sh timeout 17 perl -e")
+                .startsWith(PortScripts.RECEIVER_PREFIX + " sh '' timeout 17 perl -e")
                 .endsWith("12 word 3 2377/10.9.0.2 2377 7946");
         assertThat(PortScripts.sender("word", "one", List.of("udp/10.9.0.2/7946"))
                         .line())

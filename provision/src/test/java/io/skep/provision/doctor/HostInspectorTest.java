@@ -7,9 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the inspection script in a real shell, with a stub docker CLI that logs its calls. */
 class HostInspectorTest {
@@ -22,7 +25,7 @@ class HostInspectorTest {
         stubProgram("getent", "true");
         stubProgram("docker", """
                 echo "$1" >> %s
-                printf 'root /\\nstore []\\nengine 28.5.2\\nnode 10.9.0.5\\nswarm error x509: certificate expired\\nclock 1\\n'
+                printf 'root /\\nstore []\\nsecurity []\\nengine 28.5.2\\nnode 10.9.0.5\\nswarm error x509: certificate expired\\nclock 1\\n'
                 """.formatted(root.resolve("asked")));
     }
 
@@ -49,6 +52,34 @@ class HostInspectorTest {
         String line = HostInspector.COMMAND.line().replace("/sys/class/net", root.toString());
 
         assertThat(inspect(line, "/nowhere").mtu()).isEqualTo(1450);
+    }
+
+    @Test
+    void asks_date_only_for_what_posix_defines() throws Exception {
+        stubProgram("date", "echo \"$*\" > " + root.resolve("format") + "; echo 1700000000");
+
+        inspect("/nowhere");
+
+        assertThat(root.resolve("format")).hasContent("+%s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, name=seccomp, true",
+        "true, name=apparmor name=seccomp, false",
+        "true, name=seccomp name=rootless, false",
+        "false, name=seccomp, false"
+    })
+    void warns_if_the_engine_does_not_use_the_kernels_apparmor(boolean inKernel, String options, boolean warns)
+            throws Exception {
+        stubProgram("docker", "printf 'root /\\nsecurity [" + options + "]\\n'");
+        String line = HostInspector.COMMAND
+                .line()
+                .replace("/sys/kernel/security/apparmor", inKernel ? root.toString() : "/nowhere");
+
+        assertThat(HostChecks.of(List.of(), List.of()).of("a", inspect(line, "/nowhere")))
+                .filteredOn(finding -> finding.check().equals("apparmor"))
+                .hasSize(warns ? 1 : 0);
     }
 
     @Test

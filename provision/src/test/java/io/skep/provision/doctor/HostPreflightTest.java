@@ -28,7 +28,7 @@ class HostPreflightTest {
 
     private static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_500L);
     private static final String HEALTHY = """
-            clock 1700000000500
+            clock 1700000000
             disk 20971520
             mtu 1500
             route 10.9.0.0/24 dev eth0 proto kernel
@@ -77,9 +77,9 @@ class HostPreflightTest {
 
     @Test
     void clock_skew_between_nodes_is_an_error_but_skew_from_the_local_clock_is_not() {
-        addHost("a", "10.9.0.1", HEALTHY.replace("1700000000500", "1700007200500"));
+        addHost("a", "10.9.0.1", HEALTHY.replace("1700000000", "1700007200"));
         addMember("a");
-        addHost("b", "10.9.0.2", HEALTHY.replace("1700000000500", "1700007200500"));
+        addHost("b", "10.9.0.2", HEALTHY.replace("1700000000", "1700007200"));
         planJoin("b", "worker");
         addHost("c", "10.9.0.3", HEALTHY);
         planJoin("c", "worker");
@@ -166,6 +166,24 @@ class HostPreflightTest {
                         "Testing ports between 2 of 3 hosts (`skep doctor` tests all of them): 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
         assertThat(events).filteredOn(Event.RefreshStarted.class::isInstance).hasSize(3);
         assertThat(events).filteredOn(Event.RefreshFinished.class::isInstance).hasSize(3);
+    }
+
+    @Test
+    void probes_through_skeps_own_firewalls_to_find_other_ones() {
+        for (int number = 1; number <= 2; number++) {
+            String name = "n" + number;
+            String other = "10.9.0." + (3 - number);
+            String arrived = "watching\nudp 7946 n%1$d\nudp 4789 n%1$d\ntcp 2377 %2$s\n".formatted(3 - number, other);
+            addHost(name, "10.9.0." + number, HEALTHY + "node 10.9.0.%1$d\naddress 10.9.0.%1$d/24\n".formatted(number))
+                    .stub("'ip saddr { " + other + " } ", 0, arrived + (number == 1 ? "" : "tcp 7946 " + other + "\n"))
+                    .stub("/dev/tcp/", 0, "knocking\n");
+            context.setObserved(Address.of("firewall", name), new Observed.Present(Entries.NONE, Entries.NONE));
+        }
+        addMember("n1");
+        planJoin("n2", "worker");
+
+        assertThatThrownBy(this::runPreflight).isInstanceOf(PreflightFailure.class);
+        assertThat(errorMessages()).containsExactly("n1: 7946/tcp is unreachable from n2");
     }
 
     @Test

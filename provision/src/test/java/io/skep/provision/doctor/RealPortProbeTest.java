@@ -35,7 +35,8 @@ class RealPortProbeTest {
                     .allMatch(result -> result.state() == PortProbeResult.PortState.OPEN);
 
             // This receiver would outlive its command's timeout if it waited for more than the one connection.
-            String receiver = PortScripts.receiver("word", 0, List.of("2377/192.0.2.1,127.0.0.1"), List.of("2377"))
+            String receiver = PortScripts.receiver(
+                            "word", 0, List.of("2377/192.0.2.1,127.0.0.1"), List.of("2377"), List.of())
                     .line()
                     .replace(" " + PortScripts.RECEIVE_SECONDS + " word", " 3600 word");
             String sender = PortScripts.sender("word", "one", List.of("tcp/127.0.0.1/2377"))
