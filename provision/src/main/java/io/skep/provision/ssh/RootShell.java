@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Builds command lines that run a script as root, whatever the user's login shell is. The script runs in a POSIX shell
@@ -31,6 +32,12 @@ final class RootShell {
     private static final List<String> SUDO_WITH_PASSWORD = List.of("env", "LC_ALL=C", "sudo", "-S", "-p", "", "--");
     private static final int SIGNAL_EXIT_BASE = 128;
     private static final int MAX_SIGNAL_EXIT = 192;
+
+    // The wordings of sudo, then those of sudo-rs, whose prefix is "sudo-rs:" in some versions.
+    private static final Pattern PASSWORD_REJECTED = Pattern.compile("(?i)incorrect password attempt"
+            + "|no password was provided|Authentication failed, try again|incorrect authentication attempts");
+    private static final Pattern PASSWORD_REQUIRED =
+            Pattern.compile("(?i)sudo(-rs)?: (a password|a terminal|interactive authentication) is required");
 
     /** csh limits the length of an argument. */
     private static final int MAX_ARG_LENGTH = 900;
@@ -192,15 +199,19 @@ final class RootShell {
             return Optional.of(
                     userOnHost + " may not become root: the user is not in the sudoers file; " + sudoersHint);
         }
+        if (output.contains("I'm afraid I can't do that")) { // sudo-rs
+            return Optional.of(
+                    userOnHost + " may not become root: the user is not in the sudoers file, or it allows only"
+                            + " certain commands; " + sudoersHint);
+        }
         if (output.contains("is not allowed to execute")) {
             return Optional.of(
                     userOnHost + " may not become root: the sudoers file allows only certain commands; " + sudoersHint);
         }
-        if (usesSudoPassword()
-                && (output.contains("incorrect password attempt") || output.contains("no password was provided"))) {
+        if (usesSudoPassword() && PASSWORD_REJECTED.matcher(output).find()) {
             return Optional.of("sudo on " + host + " rejected the sudo_password for " + user);
         }
-        if (output.contains("sudo: a password is required") || output.contains("sudo: a terminal is required")) {
+        if (PASSWORD_REQUIRED.matcher(output).find()) {
             return Optional.of(
                     userOnHost + " may not become root without a password, or is not in the sudoers file. Set"
                             + " sudo_password = var.NAME in the driver block or, " + sudoersHint);

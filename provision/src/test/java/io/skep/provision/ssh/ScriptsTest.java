@@ -38,7 +38,11 @@ class ScriptsTest {
             strings = {
                 "sudo: a password is required\n",
                 "guest is not in the sudoers file.\n",
-                "sudo: a terminal is required to read the password\n"
+                "sudo: a terminal is required to read the password\n",
+                "sudo: interactive authentication is required\n",
+                "sudo-rs: interactive authentication is required\n",
+                "sudo: A terminal is required to authenticate\n",
+                "sudo: I'm sorry guest. I'm afraid I can't do that\n"
             })
     void distinguishes_sudo_errors_from_command_output(String err) throws Exception {
         RootShell shell = shell("guest");
@@ -66,6 +70,12 @@ class ScriptsTest {
                                 Optional.empty(),
                                 Optional.of(secret))));
 
+        for (String rejection : List.of(
+                "sudo: 1 incorrect password attempt",
+                "sudo: Authentication failed, try again.\nsudo: Authentication required but not attempted")) {
+            assertThatThrownBy(() -> shell.checkSudoAccepted(notStarted(rejection)))
+                    .hasMessage("sudo on alpha rejected the sudo_password for admin");
+        }
         assertThat(shell.commandLine("cat"))
                 .isEqualTo("exec env LC_ALL=C sudo -S -p '' -- env LC_ALL=C"
                         + " PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c 'while IFS= read -r line;"

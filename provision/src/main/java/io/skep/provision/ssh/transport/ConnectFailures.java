@@ -13,7 +13,24 @@ import net.schmizz.sshj.common.SSHException;
 /** Translates connection failures into user-facing errors and decides whether they are retryable. */
 final class ConnectFailures {
 
+    private static final String TURNED_AWAY =
+            "its SSH server turns this machine's address away for now, as OpenSSH does"
+                    + " after failed logins (PerSourcePenalties) and with too many logins at once (MaxStartups); check user and"
+                    + " key, and try again in a minute";
+
     private ConnectFailures() {}
+
+    /** Returns whether the server is up, but refused to talk to this address. */
+    static boolean isTurnedAway(RemoteException failure) {
+        return messageOf(failure).endsWith(TURNED_AWAY);
+    }
+
+    /** Returns the error for a failed attempt, given the start of what the server sent. */
+    static RemoteException toRemoteException(String target, IOException failure, String received) {
+        return received.startsWith("Not allowed at this time") || received.startsWith("Exceeded MaxStartups")
+                ? new RemoteException("cannot reach " + target + ": " + TURNED_AWAY, true, failure)
+                : toRemoteException(target, failure);
+    }
 
     /** Returns the error for a failed attempt. {@code target} has the form {@code bravo (10.0.0.2:22)}. */
     static RemoteException toRemoteException(String target, IOException failure) {
@@ -44,7 +61,8 @@ final class ConnectFailures {
             case SSHException other
             when messageOf(other).contains("identification") ->
                 "the connection was closed before login (" + messageOf(other)
-                        + "); the host may still be booting, or this is not its SSH port";
+                        + "); the host may still be booting, it may turn this address away after failed logins, or this is"
+                        + " not its SSH port";
             case SSHException closed ->
                 "the connection was closed before login (" + messageOf(closed) + "); the host may still be booting";
             default -> messageOf(failure);

@@ -34,6 +34,13 @@ public final class SshConnector {
     private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LOGIN_RETRY_DELAY = Duration.ofMillis(1500);
+
+    /**
+     * OpenSSH 9.8 and later charges an address 5 s for a rejected login and 1 s for each key type that was tried in
+     * vain, and turns it away once it owes more than 15 s. Pausing this long for each connection keeps the debt level.
+     */
+    private static final Duration PENALTY = Duration.ofSeconds(7);
+
     private static final Duration REJECTION_COOLDOWN = Duration.ofMinutes(1);
     private static final Duration WAIT_NOTICE_DELAY = Duration.ofSeconds(5);
 
@@ -97,12 +104,14 @@ public final class SshConnector {
                 long giveUpAt = loginDeadline.orElse(Math.min(deadline, System.nanoTime() + grace.toNanos()));
                 loginDeadline = Optional.of(giveUpAt);
                 throwIfPast(giveUpAt, rejection);
-                backoff = LOGIN_RETRY_DELAY;
+                backoff = booting && rejectedConnections > 1
+                        ? PENALTY.multipliedBy(Math.max(1, rejection.connections()))
+                        : LOGIN_RETRY_DELAY;
             } catch (RemoteException e) {
                 if (!e.retryable()) {
                     throw e;
                 }
-                booting = true;
+                booting |= !ConnectFailures.isTurnedAway(e);
                 throwIfPast(deadline, timeout.isZero() ? e : gaveUp(e, timeout));
                 String reason = String.valueOf(e.getMessage());
                 if (System.nanoTime() - start >= WAIT_NOTICE_DELAY.toNanos() && !reason.equals(reported)) {
@@ -192,7 +201,8 @@ public final class SshConnector {
         Optional<DirectConnection> channel =
                 jump.isPresent() ? Optional.of(tunnel.openChannel(jump.get())) : Optional.empty();
         SSHClient client = new SSHClient(config);
-        client.setSocketFactory(new NoDelaySockets());
+        NoDelaySockets sockets = new NoDelaySockets();
+        client.setSocketFactory(sockets);
         client.setConnectTimeout((int) TimeLimits.scale(CONNECT_TIMEOUT).toMillis());
         // Limits the wait for the server's greeting: another kind of server may never send one.
         client.setTimeout((int) TimeLimits.scale(GREETING_TIMEOUT).toMillis());
@@ -219,7 +229,7 @@ public final class SshConnector {
             SshLink.closeQuietly(client, channel);
             throw check.rejectionMessage()
                     .map(message -> new RemoteException(message, false, e))
-                    .orElseGet(() -> ConnectFailures.toRemoteException(describeRoute(), e));
+                    .orElseGet(() -> ConnectFailures.toRemoteException(describeRoute(), e, sockets.firstBytes()));
         } catch (RemoteException e) {
             SshLink.closeQuietly(client, channel);
             throw e;

@@ -1,6 +1,7 @@
 package io.skep.provision.ssh.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.skep.plans.remote.Command;
@@ -251,6 +252,27 @@ class LoginMethodsTest {
 
             assertThat(effectiveUser(endpoint)).isEqualTo("root");
             sshStarter.join();
+        }
+    }
+
+    @Test
+    void retries_on_a_booting_host_stay_below_the_penalty_threshold_of_openssh() throws Exception {
+        String image = LocalCommands.run("bash", System.getProperty("skep.home") + "/bin/lab-image.sh", "trixie");
+        try (LabHost booting = LabHost.start(image.strip().lines().toList().getLast(), "penalties", directory)) {
+            booting.exec("systemctl mask --now ssh");
+            Endpoint endpoint = booting.endpoint("root", booting.newAuthorizedKey("penalties", "-t", "ed25519"));
+            booting.exec(": > /root/.ssh/authorized_keys");
+            Thread sshStarter =
+                    Thread.ofVirtual().start(() -> booting.exec("sleep 2; systemctl unmask ssh; systemctl start ssh"));
+
+            assertThatThrownBy(() -> connections.connect("penalties", endpoint, Duration.ofMinutes(2)))
+                    .hasMessageContaining("check user and key");
+
+            sshStarter.join();
+            assertThat(booting.exec("sshd -T")).contains("persourcepenalties crash");
+            assertThat(booting.exec("journalctl -u ssh -o cat"))
+                    .contains("authenticating user root")
+                    .doesNotContain("activating", "drop connection");
         }
     }
 

@@ -10,12 +10,17 @@ import io.skep.provision.ssh.SshConnections;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectFailuresTest {
 
@@ -41,6 +46,27 @@ class ConnectFailuresTest {
         assertThat(ConnectFailures.toRemoteException("bravo", new SocketTimeoutException())
                         .retryable())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Not allowed at this time", "Exceeded MaxStartups"})
+    void a_server_that_turns_the_address_away_is_not_said_to_be_booting(String refusal) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<Integer> answer = new FutureTask<>(() -> {
+                try (Socket client = server.accept()) {
+                    client.getOutputStream().write((refusal + "\r\n").getBytes(StandardCharsets.US_ASCII));
+                    client.shutdownOutput();
+                    return client.getInputStream().readAllBytes().length;
+                }
+            });
+            Thread.ofVirtual().start(answer);
+
+            assertThat(connectFailure(server.getLocalPort(), Duration.ZERO))
+                    .hasMessageContaining("PerSourcePenalties")
+                    .hasMessageNotContaining("booting")
+                    .matches(RemoteException::retryable);
+            assertThat(answer.get()).isPositive();
+        }
     }
 
     private static RemoteException connectFailure(int port, Duration timeout) {
