@@ -27,7 +27,7 @@ final class RaftCommands {
             rm -f "$2" "$2.part"
             systemctl stop docker.socket docker.service &&
               tar --create --gzip --file "$2.part" --directory "$1" --exclude "swarm/skep-restored-*" swarm &&
-              mv --no-target-directory "$2.part" "$2"
+              mv -T "$2.part" "$2"
             packed=$?
             [ "$packed" = 0 ] || rm -f "$2" "$2.part"
             systemctl start docker.service && [ "$packed" = 0 ]
@@ -42,8 +42,8 @@ final class RaftCommands {
               done
             }
             place() {
-              echo "$3  $2" | sha256sum --check --status || { echo "the archive arrived damaged" >&2; return 1; }
-              rm -rf "$1/skep-restore.part" && mkdir --mode=0700 "$1/skep-restore.part" &&
+              echo "$3  $2" | sha256sum -c > /dev/null 2>&1 || { echo "the archive arrived damaged" >&2; return 1; }
+              rm -rf "$1/skep-restore.part" && mkdir -m 0700 "$1/skep-restore.part" &&
                 tar --extract --gzip --file "$2" --directory "$1/skep-restore.part" swarm &&
                 rm -f "$1/skep-restore.part/swarm"/skep-restored-* &&
                 touch "$1/skep-restore.part/swarm/skep-restored-$3" &&

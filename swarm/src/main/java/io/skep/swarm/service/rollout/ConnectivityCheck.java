@@ -2,6 +2,8 @@ package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
@@ -108,10 +110,9 @@ final class ConnectivityCheck {
                 || !Values.textOf(port, "protocol").orElse("tcp").equals("tcp")) {
             return;
         }
-        Command probe = tcpProbeCommand(address.get(), published.get());
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
         try {
-            while (!context.connectReadOnly(host).query(probe).isSuccess()) {
+            while (!connects(context.connectReadOnly(host), address.get(), published.get())) {
                 if (!backoff.awaitNext()) {
                     context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port)
                             + " does not respond on " + host.label()
@@ -124,6 +125,22 @@ final class ConnectivityCheck {
             context.progress("warning: could not check port " + formatPublishedPort(port) + " on " + host.label() + ": "
                     + ErrorText.of(e));
         }
+    }
+
+    private static boolean connects(ReadOnlyConnection host, String address, long port)
+            throws RemoteException, InterruptedException {
+        CommandResult result = host.query(tcpProbeCommand(address, port));
+        return (lacksBash(result) ? host.query(netcatCommand(address, port)) : result).isSuccess();
+    }
+
+    /** Returns whether a probe failed because the host has no Bash, as a system with BusyBox may not. */
+    static boolean lacksBash(CommandResult result) {
+        return result.exitCode() == 127 && result.stderr().contains("bash");
+    }
+
+    /** Returns the probe for BusyBox, whose {@code nc} may have no {@code -z}. */
+    static Command netcatCommand(String address, long port) {
+        return Command.readOnly("nc", "-w", "3", address, Long.toString(port), "-e", "true");
     }
 
     /** Returns a command that opens a TCP connection and closes it. */

@@ -39,6 +39,10 @@ final class DnsProbe {
         try {
             while (true) {
                 CommandResult output = context.connectReadOnly(host).query(DnsQuery.command(pid, name));
+                if (ConnectivityCheck.lacksBash(output)) {
+                    return "note: the name " + name + " was not looked up in its task, because " + hostName
+                            + " has no Bash";
+                }
                 Optional<DnsQuery.DnsReply> reply = DnsQuery.parseReply(output.stdout());
                 if (reply.isPresent() && reply.get().answerCount() > 0) {
                     return "the name " + name + " resolves in its task on " + hostName;

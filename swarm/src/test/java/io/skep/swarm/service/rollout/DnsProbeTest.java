@@ -60,6 +60,13 @@ class DnsProbeTest {
     }
 
     @Test
+    void does_not_blame_the_name_server_on_a_host_without_bash() throws Exception {
+        assertThat(progressLines(Optional.of(new CommandResult(127, "", "nsenter: can't execute 'bash'"))))
+                .contains("note: the name web was not looked up in its task, because a has no Bash")
+                .noneMatch(line -> line.contains("does not resolve"));
+    }
+
+    @Test
     void warns_when_the_name_is_unknown_on_the_network() throws Exception {
         assertThat(progressLines(Optional.of(new CommandResult(0, UNKNOWN, ""))))
                 .anyMatch(line -> line.startsWith("warning: service web is running, but its name does not resolve")

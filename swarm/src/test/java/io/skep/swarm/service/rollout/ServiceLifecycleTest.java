@@ -254,6 +254,16 @@ class ServiceLifecycleTest {
     }
 
     @Test
+    void probes_a_port_with_netcat_on_a_host_without_bash() throws Exception {
+        Fleet fleet = fleet();
+        CommandResult noBash = new CommandResult(127, "", "timeout: can't execute 'bash'");
+        fleet.engine("a").answers(ConnectivityCheck.tcpProbeCommand("10.0.0.10", 8080), noBash);
+        fleet.engine("a").answers(ConnectivityCheck.netcatCommand("10.0.0.10", 8080), new CommandResult(0, "", ""));
+        fleet.context.run(create(spec(1).with("port", new Items(List.of(port("host"))))));
+        assertThat(fleet.context.lines()).noneMatch(line -> line.startsWith("warning"));
+    }
+
+    @Test
     void warns_about_a_host_port_that_does_not_respond() throws Exception {
         Fleet fleet = fleet();
         fleet.context.run(create(spec(1).with("port", new Items(List.of(port("host"))))));
