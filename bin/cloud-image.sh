@@ -2,12 +2,13 @@
 # Makes a disk image as clouds offer them, out of Debian's packages: a kernel, systemd, sshd and cloud-init, started by GRUB from a BIOS. The
 # packages of Debian's engine lie in it, so that installing an engine needs no network. Prints the image's file; makes it where it is not there yet.
 # Needs root, mmdebstrap, mke2fs and qemu-img.
-# usage: bin/cloud-image.sh SUITE FOLDER     trixie or bookworm
+# usage: bin/cloud-image.sh SUITE FOLDER [selinux|apparmor]     trixie or bookworm; a security module needs trixie (see stand-in.sh)
 set -euo pipefail
-usage="usage: bin/cloud-image.sh SUITE FOLDER"
-suite=${1:?$usage} folder=${2:?$usage}
-recipe=$(sha256sum < "$0" | cut -c1-12)
-image=$folder/debian-$suite-$recipe.qcow2
+usage="usage: bin/cloud-image.sh SUITE FOLDER [selinux|apparmor]"
+suite=${1:?$usage} folder=${2:?$usage} security=${3:-}
+stand_in=$(dirname "$0")/stand-in.sh
+recipe=$(cat "$0" ${security:+"$stand_in"} | sha256sum | cut -c1-12)
+image=$folder/debian-$suite${security:+-$security}-$recipe.qcow2
 if [ -e "$image" ]; then
   echo "$image"
   exit
@@ -32,8 +33,15 @@ packages+=,iproute2,iptables,ca-certificates,kmod,procps,e2fsprogs,curl
 # What is done inside the new system.
 cat > "$work/finish.sh" <<'FINISH'
 set -eu
-rm -f /etc/ssh/ssh_host_* /usr/sbin/policy-rc.d /var/cache/apt/archives/*.deb
-apt-get install -qq --yes --download-only --no-install-recommends $ENGINE
+rm -f /var/cache/apt/archives/*.deb
+if [ -n "$SECURITY" ]; then
+  sh /root/stand-in.sh "$SECURITY"
+  module="security=$SECURITY quiet"
+else
+  apt-get install -qq --yes --download-only --no-install-recommends $ENGINE
+  module=apparmor=0
+fi
+rm -f /etc/ssh/ssh_host_* /usr/sbin/policy-rc.d
 # The lists of packages count as young for good: fetching them anew takes an imitated processor minutes.
 touch -d 2037-01-01 /var/lib/apt/lists/partial
 echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/skep-disk
@@ -55,7 +63,7 @@ systemctl -q mask systemd-firstboot.service apt-daily.timer apt-daily-upgrade.ti
 kernel=$(ls /lib/modules)
 cat > /boot/start.cfg <<START
 set root=(hd0,msdos1)
-linux /boot/vmlinuz-$kernel root=LABEL=system ro console=ttyS0 mitigations=off apparmor=0
+linux /boot/vmlinuz-$kernel root=LABEL=system ro console=ttyS0 mitigations=off $module
 initrd /boot/initrd.img-$kernel
 boot
 START
@@ -80,11 +88,13 @@ for part in man locale doc; do echo "path-exclude=/usr/share/$part/*"; done > "$
 
 mmdebstrap --quiet --mode=root --variant=minbase --format=directory --include="$packages" --keyring="$keyring" \
   --skip=cleanup/apt --aptopt="$work/apt.conf" --dpkgopt="$work/dpkg.cfg" \
-  --customize-hook="copy-in $work/finish.sh /root" \
-  --customize-hook="chroot \"\$1\" env ENGINE='$engine' sh /root/finish.sh" \
-  --customize-hook='rm -rf "$1"/root/finish.sh "$1"/var/log/* "$1"/tmp/*' \
+  --customize-hook="copy-in $work/finish.sh $stand_in /root" \
+  --customize-hook="chroot \"\$1\" env ENGINE='$engine' SECURITY=$security sh /root/finish.sh" \
+  --customize-hook='rm -rf "$1"/root/*.sh "$1"/var/log/* "$1"/tmp/*' \
   "$suite" "$work/system" "deb [signed-by=$keyring] $mirror $suite main" >&2
 : > "$work/system/etc/machine-id"
+# Labelled here, because labelling at the first boot takes an emulated processor many minutes.
+[ "$security" != selinux ] || chroot "$work/system" setfiles -F /etc/selinux/default/contexts/files/file_contexts /
 
 # One partition behind the first MiB, in which GRUB lies: its first sector begins the disk, the rest follows at once.
 megabytes=4096

@@ -140,6 +140,11 @@ prepare_area() {
         bin/lab-image.sh bullseye >/dev/null
         bin/scripted-image.sh sid >/dev/null
         ;;
+    guests)
+        ready_virtual_machines
+        bin/cloud-image.sh trixie target/images selinux >/dev/null
+        bin/cloud-image.sh trixie target/images apparmor >/dev/null
+        ;;
     kernels) bin/lab-image.sh trixie own >/dev/null ;;
     vms)
         ready_virtual_machines

@@ -12,7 +12,12 @@ record QemuMachines(String topology, List<String> hosts) {
 
     /** Returns a Debian image that holds the engine's package files, and builds it if it is missing. */
     static Path cloudImage() throws InterruptedException {
-        Result build = new LocalCommand(HOME, "bin/cloud-image.sh", "trixie", "target/images").run();
+        return cloudImage("");
+    }
+
+    /** Returns an image whose kernel uses the security module {@code selinux} or {@code apparmor}. */
+    static Path cloudImage(String securityModule) throws InterruptedException {
+        Result build = new LocalCommand(HOME, "bin/cloud-image.sh", "trixie", "target/images", securityModule).run();
         assertThat(build.exitCode()).as(build.text()).isZero();
         return HOME.resolve(build.text().lines().toList().getLast());
     }
