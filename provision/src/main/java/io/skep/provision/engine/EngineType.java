@@ -15,6 +15,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ArchiveType;
@@ -22,6 +23,7 @@ import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.FirewallBackend;
 import io.skep.provision.engine.spec.KnownBadVersion;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.CheckContainerStart;
@@ -119,6 +121,14 @@ public final class EngineType implements ResourceType {
                     .withHint(
                             "Remove live-restore from the engine's options, or remove the swarm block from the host."));
         }
+        String version = Values.textOf(engine.spec(), EngineSpec.VERSION).orElse("");
+        if (FirewallBackend.isRefusedInSwarm(key -> option(options, key), version)) {
+            diagnostics.add(Diagnostic.error(
+                            "The nftables firewall backend is incompatible with swarm mode",
+                            engine.address().as("host") + " is a swarm node, so its engine cannot use that backend.",
+                            range)
+                    .withHint(FirewallBackend.REMEDY + "."));
+        }
         if (Rootless.isRequested(engine.spec())) {
             diagnostics.add(Diagnostic.error(
                             "A rootless engine cannot join a swarm",
@@ -126,6 +136,19 @@ public final class EngineType implements ResourceType {
                             range)
                     .withHint("Remove rootless from the engine block, or remove the swarm block from the host."));
         }
+    }
+
+    /** Returns an option as text. The key of a nested option has dots. */
+    private static String option(Entries options, String key) {
+        Value value = options;
+        for (String name : key.split("\\.", -1)) {
+            value = value instanceof Entries entries ? Values.revealed(entries.get(name)) : Value.NOTHING;
+        }
+        return switch (value) {
+            case Value.Text(String text) -> text;
+            case Value.Bool(boolean truth) -> Boolean.toString(truth);
+            default -> "";
+        };
     }
 
     @Override

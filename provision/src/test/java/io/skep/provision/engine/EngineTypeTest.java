@@ -12,6 +12,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PreloadImages;
@@ -169,6 +170,27 @@ class EngineTypeTest {
         assertThat(problems.list())
                 .extracting(Diagnostic::detail)
                 .containsExactly("host.real is a swarm node, so its engine cannot use live-restore.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            29      | 'firewall-backend':'nftables'                                     | true
+            29      | 'firewall-backend':'iptables'                                     | false
+            29      | 'firewall-backend':'nftables','iptables':false                    | false
+            29      | 'firewall-backend':'nftables','features':{'swarm-nftables':false} | true
+            29      | 'firewall-backend':'nftables','features':{'swarm-nftables':true}  | false
+            29.5.2  | 'firewall-backend':'nftables','features':{'swarm-nftables':true}  | true
+            ~> 29.5 | 'firewall-backend':'nftables','features':{'swarm-nftables':true}  | false
+            29.10   | 'firewall-backend':'nftables','features':{'swarm-nftables':true}  | false
+            """)
+    void rejects_the_nftables_backend_where_a_swarm_does(String version, String options, boolean rejected) {
+        Entries body = JsonValues.parseEntries(
+                ("{'version':'" + version + "','options':{" + options + "}}").replace('\'', '"'));
+        Diagnostics problems = new Diagnostics();
+
+        EngineType.validateSwarmMember(Specs.resource(body, new TreeSet<>()), Specs.RANGE, problems);
+
+        assertThat(problems.hasErrors()).isEqualTo(rejected);
     }
 
     @Test

@@ -142,7 +142,9 @@ record EngineCheck(
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
-            change.liveRestoreProblem().ifPresent(problems::add);
+            String version =
+                    installs ? Values.textOf(desired, EngineSpec.VERSION).orElse("") : status.binaryVersion();
+            change.swarmProblem(version).ifPresent(problems::add);
         }
         if (!status.installed()) {
             problems.addAll(unknownOptions(host.name(), desired));

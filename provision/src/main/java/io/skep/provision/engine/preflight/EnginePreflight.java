@@ -137,7 +137,7 @@ public final class EnginePreflight {
         }
         SettingsChange noChange = new SettingsChange(name, status, snapshot.setup(), files, files);
         return Stream.concat(
-                        noChange.liveRestoreProblem().filter(_ -> swarmMember).stream(),
+                        noChange.swarmProblem(status.binaryVersion()).filter(_ -> swarmMember).stream(),
                         status.installed()
                                 ? Stream.concat(
                                         noChange.flagConflicts().stream(), noChange.maskedUnitProblem().stream())

@@ -97,7 +97,8 @@ public record ConfigureEngine(
     private static void checkPreconditions(SettingsChange change) {
         Optional<EngineProblem> problem = change.flagConflicts().stream()
                 .findFirst()
-                .or(() -> change.liveRestoreProblem().filter(_ -> PreviousEngine.isInSwarm(change.status())))
+                .or(() -> change.swarmProblem(change.status().binaryVersion())
+                        .filter(_ -> PreviousEngine.isInSwarm(change.status())))
                 .or(() -> change.maskedUnitProblem().filter(_ -> !change.isReloadable()));
         if (problem.isPresent()) {
             throw problem.get().toError();

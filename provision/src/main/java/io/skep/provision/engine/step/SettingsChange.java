@@ -4,9 +4,11 @@ import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.HostSetup;
+import io.skep.provision.engine.spec.FirewallBackend;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -65,8 +67,51 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                 .toList();
     }
 
-    /** Returns a problem if {@code live-restore} is enabled, which is incompatible with swarm mode. */
-    public Optional<EngineProblem> liveRestoreProblem() {
+    /**
+     * Returns a problem if the settings are incompatible with swarm mode.
+     *
+     * @param version the version of the engine that will run with them, or a constraint; empty if it is not known
+     */
+    public Optional<EngineProblem> swarmProblem(String version) {
+        return liveRestoreProblem().or(() -> firewallBackendProblem(version));
+    }
+
+    private Optional<EngineProblem> firewallBackendProblem(String version) {
+        if (!FirewallBackend.isRefusedInSwarm(this::setting, version)) {
+            return Optional.empty();
+        }
+        Optional<HostSetup.Flag> flag =
+                flags().filter(each -> each.key().equals(FirewallBackend.KEY)).findFirst();
+        return Optional.of(new EngineProblem(
+                true,
+                host,
+                flag.map(each -> "the flag " + each.name() + " (" + each.file() + ")")
+                                .orElse(EngineFiles.DAEMON_JSON)
+                        + " selects the nftables firewall backend, with which an engine cannot start in or join a swarm",
+                (flag.isPresent() ? "Remove the flag and restart the engine" : FirewallBackend.REMEDY)
+                        + ", then run `skep apply`"));
+    }
+
+    /** Returns the value of a key such as {@code features.cdi}, whether a flag or the file sets it. */
+    private String setting(String key) {
+        for (HostSetup.Flag flag : flags().toList()) {
+            String[] assignment = (flag.key().equals("features")
+                            ? "features." + flag.value()
+                            : flag.key() + "=" + flag.value())
+                    .split("=", 2);
+            if (assignment[0].equals(key)) {
+                return assignment.length == 1 || assignment[1].isEmpty() ? "true" : assignment[1];
+            }
+        }
+        JsonNode value = after.daemonJson().at("/" + key.replace('.', '/'));
+        return value.isValueNode() ? value.asString("") : "";
+    }
+
+    private Stream<HostSetup.Flag> flags() {
+        return status.installed() ? setup.flags(after).stream() : Stream.empty();
+    }
+
+    private Optional<EngineProblem> liveRestoreProblem() {
         String consequence = ", and an engine with live-restore cannot start in or join a swarm";
         if (after.daemonJson().path(LIVE_RESTORE).asBoolean(false)) {
             return Optional.of(new EngineProblem(
@@ -75,10 +120,8 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                     EngineFiles.DAEMON_JSON + " enables live-restore" + consequence,
                     "Set options = { live-restore = false } in the engine block, then run `skep apply`"));
         }
-        return setup.flags(after).stream()
-                .filter(flag -> status.installed()
-                        && flag.key().equals(LIVE_RESTORE)
-                        && !flag.value().equals("false"))
+        return flags().filter(
+                        flag -> flag.key().equals(LIVE_RESTORE) && !flag.value().equals("false"))
                 .findFirst()
                 .map(flag -> new EngineProblem(
                         true,
