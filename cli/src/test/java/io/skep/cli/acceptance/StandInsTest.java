@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,10 +69,10 @@ class StandInsTest {
             skep { name = "stand-in-guests" }
             host "subject" {
               driver "qemu" {
-                image         = "%s"
+                image         = "IMAGE"
                 disk          = "4g"
                 kvm           = false
-                publish_ports = ["%d:8080", "%d:8081"]
+                publish_ports = ["LISTED:8080", "OTHER:8081"]
               }
             }
             """;
@@ -97,7 +98,7 @@ class StandInsTest {
               }
               swarm {
                 role           = "manager"
-                advertise_addr = "%s"
+                advertise_addr = "ADDRESS"
               }
               firewall {
                 allow { ports = ["8080"] }
@@ -132,15 +133,20 @@ class StandInsTest {
             }
             """;
 
-    @TempDir
-    private Path root;
-
-    private String timeoutFactor = "1";
+    private Example machines;
     private Example topology;
     private Skep skep;
     private OwnKernelHost subject;
-    private String listedPort;
-    private String otherPort;
+    private String listedPort = "";
+    private String otherPort = "";
+
+    @BeforeEach
+    void createProjects(@TempDir Path root) throws Exception {
+        machines = Example.fromText("", "machines", root);
+        subject = new OwnKernelHost(machines, "subject");
+        topology = Example.fromText(TOPOLOGY, "adopted", root);
+        skep = topology.skep(Map.of("SKEP_VAR_password", PASSWORD, "SKEP_TIMEOUT_FACTOR", "5"));
+    }
 
     @Tag("slow")
     @Tag("systems")
@@ -174,17 +180,18 @@ class StandInsTest {
     @ParameterizedTest
     @EnumSource(names = {"SELINUX", "APPARMOR"})
     void in_an_emulated_guest(StandIn standIn) throws Exception {
-        timeoutFactor = "5";
         Path image = QemuMachines.cloudImage(standIn.keyword());
         String text;
         try (ServerSocket first = new ServerSocket(0);
                 ServerSocket second = new ServerSocket(0)) {
             listedPort = "127.0.0.1:" + first.getLocalPort();
             otherPort = "127.0.0.1:" + second.getLocalPort();
-            text = GUEST.formatted(image, first.getLocalPort(), second.getLocalPort());
+            text = GUEST.replace("LISTED", Integer.toString(first.getLocalPort()))
+                    .replace("OTHER", Integer.toString(second.getLocalPort()))
+                    .replace("IMAGE", image.toString());
         }
-        QemuMachines machines = new QemuMachines("stand-in-guests", List.of("subject"));
-        machines.remove();
+        QemuMachines guests = new QemuMachines("stand-in-guests", List.of("subject"));
+        guests.remove();
         try {
             createMachines(text);
 
@@ -192,15 +199,13 @@ class StandInsTest {
             assertThat(asRoot(standIn.proof)).isNotEmpty();
             upgradeAndReboot(standIn);
         } finally {
-            machines.remove();
+            guests.remove();
         }
     }
 
     private void createMachines(String text) throws Exception {
-        Example machines = Example.fromText(text, "machines", root);
-        skep = machines.skep(Map.of("SKEP_TIMEOUT_FACTOR", timeoutFactor));
-        apply();
-        subject = new OwnKernelHost(machines, "subject");
+        machines.append(text);
+        apply(machines.skep(skep.environment()));
     }
 
     private void install(String address) throws Exception {
@@ -212,10 +217,9 @@ class StandInsTest {
                 sudo mkdir /home/ann/.ssh
                 sudo tee /home/ann/.ssh/authorized_keys < .ssh/authorized_keys
                 """.formatted(PASSWORD));
-        topology = Example.fromText(TOPOLOGY.formatted(address), "adopted", root);
-        skep = topology.skep(Map.of("SKEP_VAR_password", PASSWORD, "SKEP_TIMEOUT_FACTOR", timeoutFactor));
+        topology.edit("ADDRESS", address);
 
-        assertThat(apply()).doesNotContain("does not respond");
+        assertThat(apply(skep)).doesNotContain("does not respond");
         assertOnlyTheListedPortIsOpen();
     }
 
@@ -250,16 +254,16 @@ class StandInsTest {
                             : "firewall-cmd --permanent --zone=trusted --add-source=" + peer
                                     + " && firewall-cmd --reload");
         }
-        assertThat(apply()).doesNotContain("clock");
+        assertThat(apply(skep)).doesNotContain("clock");
     }
 
     private void upgradeAndReboot(StandIn standIn) throws Exception {
         topology.edit("small", "large");
-        apply();
+        apply(skep);
         asRoot("touch /run/before-the-reboot");
         topology.edit("version = \"26.1\"", "version = \"28.5\"\npatch_level = \"1\"\nreboot = \"always\"");
 
-        apply();
+        apply(skep);
 
         assertThat(asRoot("test ! -e /run/before-the-reboot && docker info -f '{{.ServerVersion}} {{.Labels}}'"))
                 .singleElement()
@@ -287,7 +291,7 @@ class StandInsTest {
         assertThatThrownBy(() -> fetch(otherPort)).isInstanceOf(HttpTimeoutException.class);
     }
 
-    private String apply() throws InterruptedException {
+    private static String apply(Skep skep) throws InterruptedException {
         Result result = skep.start("apply", "-auto-approve").await(Duration.ofHours(1));
         System.out.print(result.text());
         assertThat(result.exitCode()).as(result.text()).isZero();
