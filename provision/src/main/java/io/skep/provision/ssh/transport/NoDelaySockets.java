@@ -38,6 +38,11 @@ final class NoDelaySockets extends SocketFactory {
                         }
                         return next;
                     }
+
+                    @Override
+                    public int read(byte[] buffer, int offset, int length) throws IOException {
+                        return in.read(buffer, offset, length);
+                    }
                 };
             }
         };
