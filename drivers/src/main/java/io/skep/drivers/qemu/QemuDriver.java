@@ -121,6 +121,7 @@ public final class QemuDriver implements Driver, PowerControl {
         });
         QemuDirectory directory = directories.find(tag).orElseThrow();
         Found host = observe(directory, site);
+        site.say("Waiting for SSH on host " + tag.name());
         sshReadiness.await(
                 tag.name(),
                 host.endpoint()

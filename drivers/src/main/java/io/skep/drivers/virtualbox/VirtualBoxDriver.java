@@ -107,6 +107,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         });
         VirtualMachine machine = VirtualMachines.list(vboxManage).find(tag).orElseThrow();
         Found host = machine.toFound(loginKey(site));
+        site.say("Waiting for SSH on host " + tag.name());
         sshReadiness.await(
                 tag.name(),
                 host.endpoint()

@@ -118,13 +118,13 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_shutdown_names_the_host() throws Exception {
-        create("alpha", Map.of());
+    void a_boot_and_a_shutdown_name_the_host() throws Exception {
         Sites sites = sites();
+        driver().create(sites.site(settings()), sites.tag("alpha"));
 
         ((PowerControl) driver()).setPower(sites.site(settings()), sites.tag("alpha"), PowerControl.Power.OFF);
 
-        assertThat(sites.lines).endsWith("Shutting down host alpha");
+        assertThat(sites.lines).endsWith("Waiting for SSH on host alpha", "Shutting down host alpha");
     }
 
     @Test
