@@ -148,8 +148,8 @@ public final class HostType implements ResourceType {
     }
 
     /**
-     * Returns the block's dependencies on other hosts. Other dependencies are dropped, because a change to the engine's
-     * archives or the node's settings must not replace the machine.
+     * Returns the block's dependencies on other hosts. Other dependencies are dropped, because the machine need not
+     * wait for the engine's archives or the node's settings.
      */
     private static SortedSet<Address> hostDependencies(EvaluatedBlock block) {
         TreeSet<Address> hosts = new TreeSet<>(block.dependencies());

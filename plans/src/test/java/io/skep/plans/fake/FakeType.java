@@ -1,5 +1,6 @@
 package io.skep.plans.fake;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
@@ -130,6 +131,11 @@ public record FakeType(String kind) implements ResourceType {
                                 Entries.NONE.with("id", Values.text(object.id()))))
                         .filter(owned -> !owned.owner().lineage().equals("somebody"))
                         .toList();
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.REPLACED;
     }
 
     @Override

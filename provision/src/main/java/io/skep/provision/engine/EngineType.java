@@ -202,6 +202,11 @@ public final class EngineType implements ResourceType {
     }
 
     @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(resource.address().as("host")) || dependency.equals(CertificateAuthority.ADDRESS));
+    }
+
+    @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         return EngineSteps.create(create, context);
     }

@@ -65,7 +65,7 @@ public final class FirewallBlock {
         for (String problem : problems(body)) {
             host.diagnostics().error("Invalid firewall settings", host.address() + ": " + problem + ".", range);
         }
-        // Replacing one of the engine's dependencies must not take the firewall down.
+        // The firewall does not wait for the engine's dependencies.
         TreeSet<Address> dependencies = new TreeSet<>(host.dependencies());
         dependencies.removeIf(dependency -> !dependency.kind().equals("host"));
         dependencies.add(host.address());

@@ -1,5 +1,6 @@
 package io.skep.provision.firewall;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -94,6 +95,11 @@ public final class FirewallType implements ResourceType {
             summary = status.has("enabled") ? FirewallBlock.ACTIVE : Values.text("disabled at boot");
         }
         return new Observed.Present(values.with(FirewallBlock.STATUS, summary), outputs(isMember(values)));
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(resource.address().as("host")));
     }
 
     @Override

@@ -97,6 +97,11 @@ public final class MemberType implements ResourceType {
     }
 
     @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(resource.address().as("host")));
+    }
+
+    @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         return List.of(new AdmitMember(create.address(), create.after()));
     }

@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.core.model.Resource;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.apply.ReadContext;
@@ -113,6 +114,11 @@ public final class ClientType implements ResourceType {
         }
         values.put(AuthoritySpec.CERTIFICATE, Values.text(status));
         return new Entries(values);
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(CertificateAuthority.ADDRESS));
     }
 
     @Override

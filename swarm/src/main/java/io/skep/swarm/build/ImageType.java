@@ -222,12 +222,6 @@ public final class ImageType implements ResourceType {
                 .toList();
     }
 
-    /** The nodes keep the image when its builder is replaced. */
-    @Override
-    public boolean survivesReplacementOf(Set<Address> dependencies) {
-        return true;
-    }
-
     /** A build precedes the upgrade of its builder. Otherwise drained nodes would wait for each other's upgrades. */
     @Override
     public boolean waitsFor(Change dependencyChange) {
@@ -243,6 +237,12 @@ public final class ImageType implements ResourceType {
     @Override
     public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         return Optional.empty();
+    }
+
+    /** The nodes keep the image when its builder is replaced. */
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return List.of("host", "engine").contains(dependency.kind()) ? Coupling.SURVIVES : Coupling.ORDER;
     }
 
     @Override

@@ -157,6 +157,12 @@ public final class NodeImagesType implements ResourceType {
         return false;
     }
 
+    /** It depends only on its host, its engine and its images. */
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.REPLACED;
+    }
+
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         return List.of(new CopyImages(create.address(), create.after()));

@@ -1,5 +1,6 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -61,18 +62,6 @@ public final class SwarmType implements ResourceType {
     @Override
     public String kind() {
         return "swarm";
-    }
-
-    /**
-     * Returns whether the swarm survives the replacement of its managers' engines. Engines are replaced one at a time,
-     * so the swarm is lost only if it has a single manager.
-     */
-    @Override
-    public boolean survivesReplacementOf(Set<Address> dependencies) {
-        return dependencies.stream()
-                        .filter(dependency -> dependency.kind().equals("engine"))
-                        .count()
-                > 1;
     }
 
     @Override
@@ -216,6 +205,16 @@ public final class SwarmType implements ResourceType {
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         return List.of(new DissolveSwarm(delete.address()));
+    }
+
+    /** Engines are replaced one at a time, so the swarm is lost only if it has a single manager. */
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        if (!dependency.kind().equals("engine")) {
+return Coupling.ORDER;
+}
+long managers = resource.dependencies().stream().filter(other -> other.kind().equals("engine")).count();
+return managers > 1 ? Coupling.SURVIVES : Coupling.REPLACED;
     }
 
     /**

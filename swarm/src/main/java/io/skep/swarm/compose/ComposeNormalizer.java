@@ -40,7 +40,7 @@ public final class ComposeNormalizer {
     /** The keys whose values are mappings from user-chosen names to settings. */
     private static final Set<String> NAMED_DEFINITION_KEYS = Set.of("networks", "ulimits");
 
-    /** The keys that are not normalized, because a swarm does not use their values or because they hold addresses. */
+    /** The keys that are not normalized, because a swarm does not use their values or because they hold names or addresses. */
     private static final Set<String> UNCHANGED_KEYS = Set.of(
             "annotations",
             "aux_addresses",

@@ -116,6 +116,11 @@ public final class LegacyType implements ResourceType {
     }
 
     @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(resource.address().as("host")) || dependency.equals(resource.address().as("engine")));
+    }
+
+    @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         return runSteps(create.address(), create.after(), LegacyRole.of(create.after()));
     }

@@ -1,5 +1,7 @@
 package io.skep.swarm.network;
 
+import io.skep.swarm.manager.Cluster;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -86,6 +88,11 @@ public final class ConfigNetworkType implements ResourceType {
                 : new Observed.Present(
                         settings.get().with(ConfigNetworkSchema.HOSTS, ConfigNetworks.toHostsValue(matchingHosts)),
                         Entries.NONE.with("name", Values.text(name)));
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS) || (ConfigNetworks.hosts(resource.spec()).contains(dependency.as("host")) && List.of("host", "engine").contains(dependency.kind())));
     }
 
     @Override

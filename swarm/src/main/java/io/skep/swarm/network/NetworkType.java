@@ -1,5 +1,7 @@
 package io.skep.swarm.network;
 
+import io.skep.swarm.manager.Cluster;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -129,6 +131,11 @@ public final class NetworkType implements ResourceType {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS) || (dependency.kind().equals("config_network") && Values.textOf(resource.spec(), NetworkDocument.CONFIG_FROM).isPresent()));
     }
 
     @Override

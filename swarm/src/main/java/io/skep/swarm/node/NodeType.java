@@ -222,6 +222,12 @@ public final class NodeType implements ResourceType {
         return new NodeUpdate(change, context).stepsBefore(dependency);
     }
 
+    /** Apart from its images, a node depends only on its host, its engine and the swarm. */
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return dependency.kind().equals("node_images") ? Coupling.SURVIVES : Coupling.REPLACED;
+    }
+
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         return new NodeJoin(create.address(), create.after(), context).steps();

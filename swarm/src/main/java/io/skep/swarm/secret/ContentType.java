@@ -1,5 +1,7 @@
 package io.skep.swarm.secret;
 
+import io.skep.swarm.manager.Cluster;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -151,6 +153,11 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
                 contentKind.listPath(),
                 object -> OwnerLabels.toOwnedResource(
                         Contents.labels(object), context.ownership(), kind(), Contents.outputs(object)));
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.skep.swarm.service;
 
+import io.skep.plans.text.value.Value;
+import io.skep.swarm.service.spec.JobRun;
+import io.skep.swarm.build.NodeImagesType;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -49,6 +52,9 @@ public final class ServiceType implements ResourceType {
 
     /** The name of the output that holds the service ID. */
     static final String ID = "service_id";
+
+    /** The observed value that only a failed job has. */
+    private static final String LAST_RUN = "last_run";
 
     /** Returns the block type for {@code service "name" { ... }}. */
     public static BlockType block() {
@@ -110,21 +116,31 @@ public final class ServiceType implements ResourceType {
                 target.outputs(),
                 ID,
                 service.get().path("ID").asString(""));
-        return unmanagedReason.isPresent()
-                ? new Observed.Foreign("service " + name + " already exists, and " + unmanagedReason.get())
-                : new Observed.Present(
-                        ServiceDocument.read(
-                                service.get(),
-                                target.spec(),
-                                Networks.referencesById(
-                                        manager,
-                                        context,
-                                        NetworkMapper.references(target.spec()),
-                                        NetworkMapper.ids(service.get())),
-                                ServiceReferences.contentReferencesById(context, target.spec())),
-                        OwnerLabels.keepImportedFlag(
-                                target.outputs(),
-                                outputs(service.get().path("ID").asString(""), name)));
+        if (unmanagedReason.isPresent()) {
+            return new Observed.Foreign("service " + name + " already exists, and " + unmanagedReason.get());
+        }
+        Entries values = ServiceDocument.read(
+                service.get(),
+                target.spec(),
+                Networks.referencesById(
+                        manager, context, NetworkMapper.references(target.spec()), NetworkMapper.ids(service.get())),
+                ServiceReferences.contentReferencesById(context, target.spec()));
+        // A job that failed under another tool is not run by surprise.
+        boolean failed = target.outputs().get(OwnerLabels.IMPORTED) instanceof Value.Nothing
+                && JobRun.isFailedJob(manager, service.get());
+        return new Observed.Present(
+                failed ? values.with(LAST_RUN, Values.text("failed")) : values,
+                OwnerLabels.keepImportedFlag(
+                        target.outputs(), outputs(service.get().path("ID").asString(""), name)));
+    }
+
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        List<Difference> revised = new ArrayList<>(differences);
+        if (observed.get(LAST_RUN) instanceof Value.Text result) {
+            revised.add(new Difference(LAST_RUN, result, Values.text("complete"), false));
+        }
+        return revised;
     }
 
     @Override
@@ -187,6 +203,18 @@ public final class ServiceType implements ResourceType {
                         outputs(
                                 service.path("ID").asString(""),
                                 service.path("Spec").path("Name").asString(""))));
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        Entries spec = resource.spec();
+return switch (dependency.kind()) {
+case "swarm" -> Coupling.REPLACED;
+case NodeImagesType.KIND -> Coupling.SURVIVES;
+case ImageType.KIND -> Coupling.replacedIf(spec.get("image").equals(ImageType.nameOf(dependency)));
+case "volume" -> Coupling.replacedIf(Values.itemsOf(spec, "mount").stream().anyMatch(mount -> mount instanceof Entries entries && entries.get("type").equals(Values.text("cluster"))));
+default -> Coupling.replacedIf(references(spec).contains(dependency));
+};
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.skep.swarm.service;
 
+import io.skep.swarm.service.spec.JobRun;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -24,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Updates a service in place, which includes scaling it. The swarm replaces the tasks according to the service's update
  * settings. If the last update was paused or rolled back, the spec is sent even when it is unchanged, because only a
- * new update clears that status.
+ * new update clears that status. The same runs a failed job again.
  *
  * @param removed the labels and attributes to remove
  */
@@ -66,6 +67,7 @@ public record UpdateService(
                         .path("ContainerSpec")
                         .path("Image")
                         .asString(""));
+        boolean failedJob = JobRun.isFailedJob(manager, service);
         manager.updateSpec(
                 ApiPath.to("/services", id),
                 ApiPath.to("/services", id, "update"),
@@ -74,7 +76,7 @@ public record UpdateService(
                     ServiceDocument.patch(spec, address, options.spec(), references, context.ownership());
                     return forceIfPaused(current, spec);
                 },
-                PausedUpdate::isPausedOrRolledBack,
+                current -> failedJob || PausedUpdate.isPausedOrRolledBack(current),
                 options.auth());
         return ServiceType.outputs(id, name);
     }

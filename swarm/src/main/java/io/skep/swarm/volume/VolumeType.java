@@ -1,5 +1,7 @@
 package io.skep.swarm.volume;
 
+import io.skep.swarm.manager.Cluster;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -90,6 +92,11 @@ public final class VolumeType implements ResourceType {
             }
         }
         return owned;
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS));
     }
 
     @Override

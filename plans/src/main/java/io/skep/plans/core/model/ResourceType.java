@@ -148,15 +148,29 @@ public interface ResourceType {
         return false;
     }
 
-    /**
-     * Returns whether an existing resource survives while its dependencies are replaced one at a time. For example, a
-     * swarm with several managers survives the replacement of each. Has no side effects.
-     */
-    default boolean survivesReplacementOf(Set<Address> dependencies) {
-        return false;
+    /** What happens to a resource when one of its dependencies is destroyed and created again. */
+    enum Coupling {
+        /** Nothing: the dependency only orders changes, as one from {@code depends_on} or an expression does. */
+        ORDER,
+        /** The resource cannot exist without the dependency, and is replaced with it. */
+        REPLACED,
+        /**
+         * The resource stays in use meanwhile, so its update does not wait for the new instance. For example, a swarm
+         * with several managers survives the replacement of each.
+         */
+        SURVIVES;
+
+        public static Coupling replacedIf(boolean required) {
+            return required ? REPLACED : ORDER;
+        }
     }
 
-    /** Returns whether replacing the resource, or destroying it with {@code -target}, does the same to its dependents. Has no side effects. */
+    /** Returns how a resource is tied to one of its dependencies. Has no side effects. */
+    default Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.ORDER;
+    }
+
+    /** Returns whether replacing the resource, or destroying it with {@code -target}, can do the same to its dependents. Has no side effects. */
     default boolean replacesDependents() {
         return true;
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>A change to a dependency may require an update although nothing differs yet. The resource type decides.
- * <li>If a dependency is replaced, its dependents are replaced too, because they must be destroyed before it.
+ * <li>If a dependency is replaced, the dependents that cannot exist without it are replaced too.
  * <li>A change that an earlier run did not finish is repeated even if no difference is observed, because a step may
  *   have effects that cannot be observed.
  * <li>An unreachable resource is an error, unless this plan changes one of its dependencies, which may be the cause. In
@@ -134,7 +135,7 @@ final class ChangePlanner {
     }
 
     private Change planDesired(Address address, Entries spec, Resource resource) {
-        boolean dependencyRecreated = !Collections.disjoint(recreated, resource.dependencies());
+        boolean dependencyRecreated = isAffectedByRecreation(resource);
         return switch (inputs.observed(address, spec)) {
             case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
             case Observed.Absent _ -> {
@@ -212,11 +213,8 @@ final class ChangePlanner {
                 inputs.differ().differences(type.schema(), spec, inputs.storedSpec(address), values), values));
         differences.removeIf(candidate -> IgnoreChanges.isIgnored(lifecycle, candidate));
         boolean forcesReplacement = differences.stream().anyMatch(Difference::forcesReplacement);
-        List<Address> recreatedDependencies =
-                resource.dependencies().stream().filter(recreated::contains).toList();
-        if (!inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
-            recreatedDependencies.forEach(dependency -> differences.add(replacedDependency(dependency)));
-        }
+        recreatedDependencies(resource, Coupling.REPLACED)
+                .forEach(dependency -> differences.add(replacedDependency(dependency)));
         addInducedDifferences(differences, spec, resource);
         Optional<Change.Cause> cause = forcesReplacement
                 ? Optional.of(Change.Cause.DIFFERENCES)
@@ -309,10 +307,8 @@ final class ChangePlanner {
             }
             return new Change.NoOp(address);
         }
-        boolean dependencyRecreated = resource.dependencies().stream().anyMatch(recreated::contains);
-        if (dependencyRecreated
-                && status != ResourceStatus.MAKING
-                && inputs.types().of(address).survivesReplacementOf(resource.dependencies())) {
+        boolean dependencyRecreated = isAffectedByRecreation(resource);
+        if (status != ResourceStatus.MAKING && !recreatedDependencies(resource, Coupling.SURVIVES).isEmpty()) {
             diagnostics.put(address, unreachableError(address, unreachable, resource));
             return new Change.NoOp(address);
         }
@@ -386,6 +382,18 @@ final class ChangePlanner {
         return leftovers.isEmpty()
                 ? new Change.Forget(address, "it no longer exists")
                 : new Change.Delete(address, stored.spec(), "it no longer exists, but " + leftovers + " remains");
+    }
+
+    private List<Address> recreatedDependencies(Resource resource, Coupling coupling) {
+        ResourceType type = inputs.types().of(resource.address());
+        return resource.dependencies().stream()
+                .filter(dependency -> recreated.contains(dependency) && type.coupling(resource, dependency) == coupling)
+                .toList();
+    }
+
+    private boolean isAffectedByRecreation(Resource resource) {
+        return !recreatedDependencies(resource, Coupling.REPLACED).isEmpty()
+                || !recreatedDependencies(resource, Coupling.SURVIVES).isEmpty();
     }
 
     private void markRecreated(Address address) {

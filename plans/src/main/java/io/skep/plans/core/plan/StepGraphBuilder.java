@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
@@ -238,7 +239,10 @@ final class StepGraphBuilder {
     private boolean survivesReplacement(Address address, Address dependency) {
         return isChangedInPlace(address)
                 && context.change(dependency) instanceof Change.Replace replace
-                && !replace.createBeforeDestroy();
+                && !replace.createBeforeDestroy()
+                && inputs.desired(address)
+                        .filter(resource -> type(address).coupling(resource, dependency) != Coupling.ORDER)
+                        .isPresent();
     }
 
     /**

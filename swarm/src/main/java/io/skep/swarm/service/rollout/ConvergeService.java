@@ -1,5 +1,7 @@
 package io.skep.swarm.service.rollout;
 
+import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -46,7 +48,7 @@ public record ConvergeService(Address address, Entries spec) implements Step {
         RolloutMonitor monitor = new RolloutMonitor(
                 ObjectNames.dockerName(address),
                 desired,
-                previouslyFailedTasks(snapshot),
+                previouslyFailedTasks(snapshot, desired),
                 context.now(),
                 context::progress);
         while (true) {
@@ -89,7 +91,11 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     }
 
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */
-    private static Set<String> previouslyFailedTasks(RolloutSnapshot first) {
+    private static Set<String> previouslyFailedTasks(RolloutSnapshot first, Entries desired) {
+        if (ModeMapper.isJob(desired) && new JobRun(first.tasks(), ModeMapper.isGlobal(desired)).hasFailed()) {
+            // These failures are the result.
+            return Set.of();
+        }
         Set<String> ids = new HashSet<>();
         first.tasks().stream().filter(TaskSnapshot::hasFailed).forEach(task -> ids.add(task.id()));
         return ids;

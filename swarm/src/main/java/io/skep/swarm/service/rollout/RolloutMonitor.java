@@ -1,6 +1,7 @@
 package io.skep.swarm.service.rollout;
 
 import io.skep.plans.retry.TimeLimits;
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
@@ -41,6 +42,7 @@ final class RolloutMonitor {
     private final Duration progressTimeout;
     private final Duration schedulingTimeout;
     private final boolean job;
+    private final boolean global;
     private final boolean mayComplete;
     private final boolean neverRestarts;
     private final Set<String> ignoredTaskIds;
@@ -69,6 +71,7 @@ final class RolloutMonitor {
         this.schedulingTimeout = TimeLimits.scale(SCHEDULING_TIMEOUT)
                 .plus(Durations.parse(Values.textOf(spec, "stop_grace_period").orElse("0s")));
         this.job = ModeMapper.isJob(spec);
+        this.global = ModeMapper.isGlobal(spec);
         String restartCondition =
                 Values.textOf(Values.entriesOf(spec, "restart"), "condition").orElse("any");
         this.mayComplete = !restartCondition.equals("any");
@@ -166,6 +169,9 @@ final class RolloutMonitor {
         if (readyCount(snapshot) > maxReadyCount) {
             maxReadyCount = readyCount(snapshot);
             lastProgress = now;
+        }
+        if (job && new JobRun(snapshot.tasks(), global).hasFailed()) {
+            return failure(snapshot, defaultOutcome(), "its restart policy allows no further attempt");
         }
         boolean stuck = hasRepeatedFailures()
                 || (neverRestarts

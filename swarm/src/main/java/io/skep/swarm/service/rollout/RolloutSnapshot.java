@@ -1,5 +1,6 @@
 package io.skep.swarm.service.rollout;
 
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -21,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The state of a service at one moment during a rollout.
  *
  * @param desiredCount the desired number of tasks
- * @param tasks the tasks created for the current spec
+ * @param tasks the tasks created for the current spec, or those of a job's latest run
  * @param outdated the number of tasks with an earlier spec that are still running during an update
  * @param updateState the state of the rolling update, or an empty string if there is none
  * @param updateMessage the swarm's status message for that update
@@ -52,7 +53,7 @@ record RolloutSnapshot(
                 : Values.longOf(spec, "replicas").orElse(1L);
         JsonNode updateStatus = service.path("UpdateStatus");
         String id = service.path("ID").asString("");
-        List<TaskSnapshot> current = Services.currentTasks(manager, id);
+        List<TaskSnapshot> current = ModeMapper.isJob(spec) ? JobRun.read(manager, service).tasks() : Services.currentTasks(manager, id);
         boolean updating =
                 Set.of("updating", "paused").contains(updateStatus.path("State").asString(""));
         return new RolloutSnapshot(

@@ -32,6 +32,10 @@ public record TaskSnapshot(
                 status.path("ContainerStatus").path("PID").asLong(0));
     }
 
+    TaskSnapshot inSlot(String other) {
+        return new TaskSnapshot(id, other, nodeId, state, desiredState, error, pid);
+    }
+
     /** Returns whether the task failed or was rejected. */
     public boolean hasFailed() {
         return FAILED_STATES.contains(state);

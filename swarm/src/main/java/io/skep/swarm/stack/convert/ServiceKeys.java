@@ -55,6 +55,7 @@ public final class ServiceKeys {
             "configs",
             "cpus",
             "credential_spec",
+            "depends_on",
             "deploy",
             "dns",
             "dns_opt",
@@ -114,9 +115,6 @@ public final class ServiceKeys {
                 "build",
                 "A swarm does not build images. Set build = true in the stack block to let skep build it, or push the image and set \"image\".");
         reasons.put("container_name", "The swarm names the containers of a service's tasks.");
-        reasons.put(
-                "depends_on",
-                "A swarm does not start services in order. Make the application wait for its dependencies.");
         reasons.put("develop", "This setting is only for local development.");
         reasons.put("devices", "A swarm does not pass devices to tasks. Mount them, or use generic resources.");
         reasons.put("expose", "Services on the same network can already reach all of each other's ports.");

@@ -132,6 +132,7 @@ public final class StackConverter {
         Resource resource = toResource(block, stack.names().address("service", name), draft.build(), location);
         TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
         image.ifPresent(dependencies::add);
+        dependencies.addAll(DependsOnConverter.convert(composeService));
         List<Resource> resources = new ArrayList<>();
         resources.add(new Resource(resource.address(), resource.spec(), dependencies, resource.location()));
         if (isBuilt(service)) {

@@ -1,0 +1,106 @@
+package io.skep.swarm.stack.convert;
+
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.resource.Address;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Converts {@code depends_on} to the order in which an apply changes a stack's services. A service waits for a job that
+ * must complete and for a service that must be healthy. A job has few attempts, so it waits for all that it names.
+ */
+final class DependsOnConverter {
+
+    private static final String KEY = "depends_on";
+    private static final String STARTED = "service_started";
+    private static final String HEALTHY = "service_healthy";
+    private static final String COMPLETED = "service_completed_successfully";
+
+    private record Dependency(String service, String condition, boolean required, SourceRange location) {}
+
+    private final Mapping services;
+
+    private DependsOnConverter(Mapping services) {
+        this.services = services;
+    }
+
+    /**
+     * Returns the services to wait for, and reports the entries that have no effect. What a dependency waits for is
+     * included, because a dependency without changes orders nothing.
+     */
+    static SortedSet<Address> convert(ComposeService service) {
+        DependsOnConverter converter = new DependsOnConverter(service.stack().model().mapping("services"));
+        for (Dependency dependency : converter.dependencies(service.name())) {
+            converter
+                    .reasonToIgnore(service.name(), dependency)
+                    .filter(_ -> dependency.required() || converter.exists(dependency))
+                    .ifPresent(reason -> service.reportUnsupported(KEY, reason, dependency.location()));
+        }
+        SortedSet<Address> awaited = new TreeSet<>();
+        Set<String> seen = new HashSet<>(Set.of(service.name()));
+        Deque<String> queue = new ArrayDeque<>(seen);
+        while (!queue.isEmpty()) {
+            String name = queue.remove();
+            for (Dependency dependency : converter.dependencies(name)) {
+                if (converter.reasonToIgnore(name, dependency).isEmpty()) {
+                    awaited.add(service.stack().names().address("service", dependency.service()));
+                }
+                if (seen.add(dependency.service())) {
+                    queue.add(dependency.service());
+                }
+            }
+        }
+        return awaited;
+    }
+
+    private List<Dependency> dependencies(String name) {
+        Mapping service = services.mapping(name);
+        if (service.get(KEY).orElse(null) instanceof Mapping entries) {
+            return entries.entries().keySet().stream()
+                    .map(other -> new Dependency(
+                            other,
+                            entries.mapping(other).text("condition").orElse(STARTED),
+                            !entries.mapping(other).text("required").orElse("").equals("false"),
+                            entries.keyRange(other)))
+                    .toList();
+        }
+        return service.get(KEY).map(YamlNode::texts).orElse(List.of()).stream()
+                .map(other -> new Dependency(other, STARTED, true, service.keyRange(KEY)))
+                .toList();
+    }
+
+    private Optional<String> reasonToIgnore(String name, Dependency dependency) {
+        String other = "\"" + dependency.service() + "\"";
+        if (!exists(dependency)) {
+            return Optional.of("The stack has no service " + other + ". Correct the name, or enable its profile.");
+        }
+        return switch (dependency.condition()) {
+            case HEALTHY -> Optional.empty();
+            case COMPLETED ->
+                Optional.of("Only a job completes. To wait for " + other + ", set its deploy.mode to replicated-job.")
+                        .filter(_ -> !isJob(dependency.service()));
+            case STARTED ->
+                Optional.of("A swarm does not start services in order. To make apply wait for " + other
+                                + ", use the condition " + (isJob(dependency.service()) ? COMPLETED : HEALTHY) + ".")
+                        .filter(_ -> !isJob(name));
+            default ->
+                Optional.of("The condition for " + other + " must be " + STARTED + ", " + HEALTHY + " or " + COMPLETED + ".");
+        };
+    }
+
+    private boolean exists(Dependency dependency) {
+        return services.get(dependency.service()).isPresent();
+    }
+
+    private boolean isJob(String name) {
+        return services.mapping(name).mapping("deploy").text("mode").orElse("").endsWith("-job");
+    }
+}
