@@ -44,7 +44,7 @@ host "node" {
   for_each = { manager = "manager", worker-1 = "worker", worker-2 = "worker" }
   name     = each.key
 
-  driver "lab" {}
+  driver "lab" { system = "debian:trixie" }
   engine { preload = [archive.images.file] }
   swarm { role = each.value }
 }

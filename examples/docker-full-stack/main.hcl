@@ -82,7 +82,7 @@ engine "stack" {
 # Host settings for each driver. var.driver selects one.
 locals {
   drivers = { for name, address in var.addresses : name => {
-    lab     = {}
+    lab     = { system = "debian:trixie" }
     generic = { address = address, user = var.user, key = var.key, known_hosts = var.known_hosts }
   } }
 }

@@ -30,7 +30,7 @@ archive "edge" {
 }
 
 host "edge" {
-  driver "lab" {}
+  driver "lab" { system = "debian:trixie" }
   engine { preload = [archive.edge.file] }
 
   swarm {
@@ -54,7 +54,7 @@ host "worker" {
   for_each = toset(["worker-1", "worker-2"])
   name     = each.key
 
-  driver "lab" {}
+  driver "lab" { system = "debian:trixie" }
   engine {}
   swarm { role = "worker" }
   firewall { ssh_from = var.ssh_from }

@@ -13,7 +13,7 @@ host "manager" {
     options = {
       linode-region        = "eu-central"
       linode-instance-type = "g6-standard-2"
-      linode-image         = "linode/debian12"
+      linode-image         = "linode/debian13"
     }
   }
 
@@ -30,7 +30,7 @@ host "worker" {
     options = {
       linode-region        = "eu-central"
       linode-instance-type = "g6-standard-1"
-      linode-image         = "linode/debian12"
+      linode-image         = "linode/debian13"
     }
   }
 

@@ -21,7 +21,7 @@ engine "lab" {
 }
 
 host "manager" {
-  driver "lab" {}
+  driver "lab" { system = "debian:trixie" }
   engine { profile = engine.lab }
   swarm { role = "manager" }
 }
@@ -30,7 +30,7 @@ host "worker" {
   for_each = local.workers
   name     = each.key
 
-  driver "lab" {}
+  driver "lab" { system = "debian:trixie" }
   engine { profile = engine.lab }
   swarm { role = "worker" }
 }

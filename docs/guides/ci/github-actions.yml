@@ -31,7 +31,7 @@ jobs:
     outputs:
       changes: ${{ steps.plan.outputs.changes }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install skep
@@ -54,7 +54,7 @@ jobs:
           skep show -html next.plan >plan.html
           cat plan.md >>"$GITHUB_STEP_SUMMARY"
       - name: Upload the page
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: plan-page
           path: plan.html
@@ -67,7 +67,7 @@ jobs:
         run: gh pr comment "$NUMBER" --body-file plan.md --edit-last --create-if-none
       - name: Hand the encrypted plan to the apply job
         if: github.event_name == 'push' && steps.plan.outputs.changes == 'true'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: saved-plan
           path: next.plan
@@ -80,7 +80,7 @@ jobs:
     # Give this environment required reviewers. They approve the plan in the run's summary.
     environment: production
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install skep
@@ -88,7 +88,7 @@ jobs:
           curl --fail --silent --show-error --location --output "$RUNNER_TEMP/skep.deb" "$SKEP_DEB_URL"
           echo "$SKEP_DEB_SHA256  $RUNNER_TEMP/skep.deb" | sha256sum --check
           sudo apt-get install --yes "$RUNNER_TEMP/skep.deb"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: saved-plan
       - name: Apply

@@ -7,7 +7,7 @@ workflow:
 stages: [plan, apply]
 
 default:
-  image: debian:12
+  image: debian:13
   before_script:
     - apt-get update && apt-get install --yes ca-certificates curl
     - curl --fail --silent --show-error --location --output /tmp/skep.deb "$SKEP_DEB_URL"

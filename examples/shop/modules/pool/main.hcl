@@ -30,10 +30,17 @@ variable "driver" {
   type = string
 }
 
+locals {
+  drivers = {
+    simulated = {}
+    lab       = { system = "debian:trixie", engine_suite = "sid" }
+  }
+}
+
 host "member" {
   for_each = toset([for number in range(1, var.hosts + 1) : format("%s-%d", var.name, number)])
   name     = each.key
-  driver   = { (var.driver) = {} }
+  driver   = { (var.driver) = local.drivers[var.driver] }
 
   engine {
     version = var.engine_version

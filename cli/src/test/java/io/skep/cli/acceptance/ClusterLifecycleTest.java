@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the whole lifecycle of one cluster, from creation to destroy, on five to seven real hosts. It uses the
- * full-stack example with one more worker. Each test continues from the state that the previous one left. {@link
+ * full-stack example with one more worker, Debian's newest engine and the containerd image store. Each test continues from the state that the previous one left. {@link
  * SwarmWalkthroughTest} covers changes to services.
  */
 @Tag("lab")
@@ -54,6 +54,8 @@ class ClusterLifecycleTest {
         example = Example.copyOf("docker-full-stack", "acceptance", root);
         example.edit(
                 "toset([\"charlie\", \"delta\", \"echo\"])", "toset([\"charlie\", \"delta\", \"echo\", \"foxtrot\"])");
+        example.edit("system = \"debian:trixie\"", "system = \"debian:trixie\", engine_suite = \"sid\"");
+        example.edit("storage_driver = \"overlay2\"", Lab.CONTAINERD_STORE);
         example.edit("    echo    = \"10.10.10.50\"", "    echo    = \"10.10.10.50\"\n    foxtrot = \"10.10.10.60\"");
         example.edit(
                 "swarm { role = \"manager\" }",
@@ -97,7 +99,7 @@ class ClusterLifecycleTest {
                             "bravo", "docker", "node", "inspect", host, "--format", "{{.Spec.Role}} {{.Status.Addr}}"))
                     .containsExactly((manager ? "manager " : "worker ") + lab.address(host));
             assertThat(lab.exec(host, "docker", "info", "--format", "{{.Driver}} {{.DockerRootDir}}"))
-                    .containsExactly("overlay2 /opt/docker");
+                    .containsExactly("overlayfs /opt/docker");
             assertThat(lab.exec(host, "docker", "info", "--format", "{{range .Labels}}{{println .}}{{end}}"))
                     .containsExactlyInAnyOrder(
                             manager ? "size=small" : "size=medium", manager ? "role=manager" : "role=worker");
@@ -162,7 +164,7 @@ class ClusterLifecycleTest {
                   for_each = toset(["golf", "hotel"])
                   name     = each.key
 
-                  driver "lab" { with_engine = true }
+                  driver "lab" { system = "debian:trixie"  engine_suite = "sid"  with_engine = true }
                   engine { profile = engine.stack }
                   swarm { role = "manager" }
                 }

@@ -44,19 +44,24 @@ class KilledApplyTest {
               build = ["sh", "../images/make-image.sh", "images/web.tar", "web:1", "busybox-static"]
             }
 
+            engine "all" {
+              preload = [archive.web.file]
+              %s
+            }
+
             host "m" {
               count = 3
               name  = "m${count.index}"
-              driver "lab" { with_engine = var.bare != "m${count.index}" }
-              engine { preload = [archive.web.file] }
+              driver "lab" { system = "debian:trixie"  engine_suite = "sid"  with_engine = var.bare != "m${count.index}" }
+              engine { profile = engine.all }
               swarm { role = "manager" }
             }
 
             host "w" {
               count = 2
               name  = "w${count.index}"
-              driver "lab" { with_engine = var.bare != "w${count.index}" }
-              engine { preload = [archive.web.file] }
+              driver "lab" { system = "debian:trixie"  engine_suite = "sid"  with_engine = var.bare != "w${count.index}" }
+              engine { profile = engine.all }
               swarm { role = "worker" }
             }
 
@@ -72,7 +77,7 @@ class KilledApplyTest {
               endpoint_mode = "dnsrr"
               stop_grace_period = "1s"
             }
-            """;
+            """.formatted(Lab.CONTAINERD_STORE);
 
     private final Random random = new Random(Long.getLong("skep.seed", 1));
 

@@ -19,6 +19,9 @@ import java.util.concurrent.Callable;
  */
 record Lab(String topology) {
 
+    /** The engine setting for the containerd image store, which a fresh Docker Engine 29 uses. */
+    static final String CONTAINERD_STORE = "options = { features = { containerd-snapshotter = true } }";
+
     /** Runs the Docker CLI against this machine's engine, and returns the non-blank output lines. */
     List<String> docker(String... args) throws InterruptedException {
         List<String> command = new ArrayList<>(List.of("docker"));

@@ -57,6 +57,7 @@ class UpgradeTest {
               version    = "26.1"
               on_failure = "rollback"
               preload    = [archive.web.file]
+              %s
             }
 
             host "manager" {
@@ -107,7 +108,7 @@ class UpgradeTest {
               }
               update { order = "start-first" }
             }
-            """;
+            """.formatted(Lab.CONTAINERD_STORE);
 
     @TempDir
     private static Path root;

@@ -53,6 +53,16 @@ class AmazonEc2MachineTest extends CloudMachineContract<MockCloud> {
     }
 
     @Test
+    void looks_for_the_zone_of_a_private_cloud_as_it_is_written() {
+        String endpoint = cloud.environment().get("AWS_ENDPOINT_URL");
+
+        assertThat(create("--amazonec2-endpoint=" + endpoint, "--amazonec2-zone=nova")
+                        .err())
+                .contains("nova", "eu-central-1a")
+                .doesNotContain("eu-central-1nova", "is not in the region");
+    }
+
+    @Test
     void uses_the_supplied_key_and_a_named_group_and_restarts_a_spot_instance() throws IOException {
         Path key = Files.writeString(directory.resolve("mine"), "private");
         Files.writeString(directory.resolve("mine.pub"), "ssh-ed25519 AAAAmine me\n");

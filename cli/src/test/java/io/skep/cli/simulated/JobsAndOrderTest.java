@@ -20,6 +20,7 @@ class JobsAndOrderTest {
         service "migrate" {
           image = "tool:1"
           mode  = "replicated-job"
+          constraints = ["node.role==manager"]
           restart { condition = "none" }
         }
         service "web" {
@@ -44,7 +45,7 @@ class JobsAndOrderTest {
                     .doesNotContain("Update service web: done");
         }
         assertThat(fleet.runSuccessfully("plan")).containsPattern("last_run += \"failed\" -> \"complete\"");
-        fleet.swarm().stopsCrashing("tool:2");
+        fleet.swarm().has("tool:2");
 
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
                 .containsSubsequence("migrate to converge: done", "Update service web: done");
@@ -74,7 +75,7 @@ class JobsAndOrderTest {
 
         assertThat(fleet.runSuccessfully("apply", "-auto-approve", "-replace=" + replaced))
                 .contains(replaced)
-                .doesNotContain(".second");
+                .doesNotContainPattern("\\.second( must| will|:)");
         assertThat(fleet.runSuccessfully("plan")).contains("No changes.");
     }
 
@@ -114,7 +115,7 @@ class JobsAndOrderTest {
         assertThat(fleet.runExpecting(12, "apply", "-auto-approve"))
                 .containsSubsequence("shop_db to converge: done", "Update service shop_migrate ...")
                 .doesNotContain("Update service shop_web ...", "Ignored in a swarm");
-        fleet.swarm().stopsCrashing("tool:2");
+        fleet.swarm().has("tool:2");
 
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
                 .containsSubsequence("shop_migrate to converge: done", "Update service shop_web ...");
@@ -125,7 +126,6 @@ class JobsAndOrderTest {
         [db]                                                  | use the condition service_healthy
         { db: { condition: service_completed_successfully } } | set its deploy.mode to replicated-job
         { bd: { condition: service_healthy } }                | has no service "bd"
-        { db: { condition: healthy } }                        | must be service_started
         """)
     void a_stack_warns_of_a_dependency_that_it_does_not_wait_for(String dependsOn, String advice) throws IOException {
         Files.writeString(

@@ -217,6 +217,21 @@ class PlanReviewTest {
         assertThat(run("plan")).contains("No changes.");
     }
 
+    @Test
+    void the_workflow_uses_only_actions_that_run_on_node_24() throws IOException {
+        Map<String, Integer> firstVersions = Map.of("checkout", 5, "upload-artifact", 6, "download-artifact", 7);
+        String workflow =
+                Files.readString(Path.of(System.getProperty("skep.home"), "docs/guides/ci/github-actions.yml"));
+
+        assertThat(Pattern.compile("uses: actions/([\\w-]+)@v(\\d+)")
+                        .matcher(workflow)
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(use -> assertThat(Integer.parseInt(use.group(2)))
+                        .as(use.group())
+                        .isGreaterThanOrEqualTo(firstVersions.get(use.group(1))));
+    }
+
     /** Returns the lines outside fenced code blocks, each of which ends at the first fence that is as long as its own. */
     private static String outsideCode(String markdown) {
         return markdown.replaceAll("(?ms)^(`{3,})\\w+\\n.*?^ {0,3}\\1`*$", "");

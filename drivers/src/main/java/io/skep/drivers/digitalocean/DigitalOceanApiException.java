@@ -1,5 +1,6 @@
 package io.skep.drivers.digitalocean;
 
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
 
 /** Signals an error response or an unreadable response from the DigitalOcean API. */
@@ -10,7 +11,7 @@ final class DigitalOceanApiException extends RemoteException {
     private final String apiMessage;
 
     DigitalOceanApiException(int status, String apiMessage, String message) {
-        super(message, status == 429 || status >= 500);
+        super(message, HttpTransport.isTransient(status));
         this.status = status;
         this.apiMessage = apiMessage;
     }

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Provisions hosts as Hetzner Cloud servers on a private network, each behind its own firewall. */
+/** Provisions hosts as Hetzner Cloud servers on a private network, behind firewalls. */
 public final class HetznerDriver implements Driver, PowerControl {
     private final HetznerClient project;
 
@@ -95,15 +95,13 @@ public final class HetznerDriver implements Driver, PowerControl {
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
         HetznerClient client = reader(site);
-        if (!client.list("firewalls", HetznerLabels.selector(tag)).isEmpty()) {
-            return Optional.of("its firewall");
+        HetznerResources resources = new HetznerResources(client, tag);
+        if (resources.hasOtherHosts()) {
+            return resources.unusedFirewalls().stream().findAny().map(_ -> "an unused firewall");
         }
-        if (!new HetznerResources(client, tag).hasOtherHosts()) {
-            for (String collection : HetznerResources.SHARED) {
-                if (!client.list(collection, HetznerLabels.selector(tag.owner()))
-                        .isEmpty()) {
-                    return Optional.of("the shared resources of its topology");
-                }
+        for (String collection : HetznerResources.SHARED) {
+            if (!client.list(collection, HetznerLabels.selector(tag.owner())).isEmpty()) {
+                return Optional.of("the shared resources of its topology");
             }
         }
         return Optional.empty();
@@ -139,7 +137,9 @@ public final class HetznerDriver implements Driver, PowerControl {
         HetznerResources resources = new HetznerResources(client, tag);
         try {
             if (existing.isPresent()) {
-                resources.firewall(settings);
+                synchronized (this) {
+                    resources.updateFirewall(existing.get().path("id").asLong(), settings);
+                }
                 JsonNode server = servers.power(existing.get(), "poweron");
                 servers.updateLabels(server, settings);
                 return toFound(site, server);
@@ -189,13 +189,15 @@ public final class HetznerDriver implements Driver, PowerControl {
         HetznerClient client = project.reportingTo(site);
         deleteAll(client, "servers", HetznerLabels.selector(tag));
         synchronized (this) {
-            if (!new HetznerResources(client, tag).hasOtherHosts()) {
-                for (String collection : HetznerResources.SHARED) {
-                    deleteAll(client, collection, HetznerLabels.selector(tag.owner()));
-                }
-                loginKey(site).remove();
+            HetznerResources resources = new HetznerResources(client, tag);
+            if (resources.hasOtherHosts()) {
+                resources.deleteUnusedFirewalls();
+                return;
             }
-            deleteAll(client, "firewalls", HetznerLabels.selector(tag));
+            loginKey(site).remove();
+            for (String collection : HetznerResources.SHARED) {
+                deleteAll(client, collection, HetznerLabels.selector(tag.owner()));
+            }
         }
     }
 

@@ -10,26 +10,65 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Manages what a server depends on. A host's firewall is created first and deleted last, so it marks a host that may
- * have leftovers. Names are unique in a project, so repeating a request cannot create a duplicate.
+ * Manages what the servers of a topology share. Names are unique in a project, so repeating a request cannot create a
+ * duplicate.
  */
 record HetznerResources(HetznerClient client, HostTag tag) {
-    static final List<String> SHARED = List.of("placement_groups", "networks", "ssh_keys");
+    static final List<String> SHARED = List.of("placement_groups", "networks", "ssh_keys", "firewalls");
     /** Outside Docker's default pools, and far from the first overlay subnets in 10.0.0.0/8. */
     private static final String IP_RANGE = "172.16.0.0/16";
 
     private static final int GROUP_SIZE = 10;
 
-    /** Creates the host's firewall, or replaces its rules. */
+    /** Returns the firewall with these rules. Hosts share it, because an account may have only 50. */
     long firewall(HetznerSettings settings) throws RemoteException, InterruptedException {
-        Map<String, Object> rules = Map.of("rules", settings.firewallRules());
-        List<JsonNode> existing = client.list("firewalls", HetznerLabels.selector(tag));
-        if (existing.isEmpty()) {
-            return ensure("firewall", "skep-" + HetznerLabels.id(tag), HetznerLabels.forHost(tag, Map.of()), rules);
+        List<Map<String, Object>> rules = settings.firewallRules();
+        List<String> sorted = rules.stream()
+                .map(rule -> new TreeMap<>(rule).toString())
+                .sorted()
+                .toList();
+        return ensureShared("firewall", HetznerLabels.digest(sorted.toString()), Map.of("rules", rules));
+    }
+
+    /** Puts a server behind the firewall with these rules before it leaves another, so that it is never open. */
+    void updateFirewall(long server, HetznerSettings settings) throws RemoteException, InterruptedException {
+        long id = firewall(settings);
+        client.awaitActions(
+                client.post("firewalls/" + id + "/actions/set_rules", Map.of("rules", settings.firewallRules())));
+        List<Long> current = firewalls().stream()
+                .filter(firewall -> firewall.path("applied_to")
+                        .valueStream()
+                        .anyMatch(user -> user.at("/server/id").asLong(-1) == server))
+                .map(firewall -> firewall.path("id").asLong())
+                .toList();
+        List<Object> resource = List.of(Map.of("type", "server", "server", Map.of("id", server)));
+        if (!current.contains(id)) {
+            client.awaitActions(
+                    client.post("firewalls/" + id + "/actions/apply_to_resources", Map.of("apply_to", resource)));
         }
-        long id = existing.getFirst().path("id").asLong();
-        client.awaitActions(client.post("firewalls/" + id + "/actions/set_rules", rules));
-        return id;
+        for (long other : current) {
+            if (other != id) {
+                client.awaitActions(client.post(
+                        "firewalls/" + other + "/actions/remove_from_resources", Map.of("remove_from", resource)));
+            }
+        }
+        deleteUnusedFirewalls();
+    }
+
+    List<JsonNode> unusedFirewalls() throws RemoteException, InterruptedException {
+        return firewalls().stream()
+                .filter(firewall -> firewall.path("applied_to").isEmpty())
+                .toList();
+    }
+
+    void deleteUnusedFirewalls() throws RemoteException, InterruptedException {
+        for (JsonNode firewall : unusedFirewalls()) {
+            client.delete("firewalls", firewall);
+        }
+    }
+
+    private List<JsonNode> firewalls() throws RemoteException, InterruptedException {
+        return client.list("firewalls", HetznerLabels.selector(tag.owner()));
     }
 
     long network(HetznerSettings settings) throws RemoteException, InterruptedException {
@@ -77,15 +116,9 @@ record HetznerResources(HetznerClient client, HostTag tag) {
         }
     }
 
-    /** Returns whether another host of the topology exists, even in part. */
     boolean hasOtherHosts() throws RemoteException, InterruptedException {
-        for (String collection : List.of("firewalls", "servers")) {
-            if (client.list(collection, HetznerLabels.selector(tag.owner())).stream()
-                    .anyMatch(object -> !new HetznerLabels(object).identifies(tag))) {
-                return true;
-            }
-        }
-        return false;
+        return client.list("servers", HetznerLabels.selector(tag.owner())).stream()
+                .anyMatch(server -> !new HetznerLabels(server).identifies(tag));
     }
 
     private long ensureShared(String kind, String suffix, Map<String, Object> fields)

@@ -1,5 +1,6 @@
 package io.skep.drivers.openstack;
 
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
 
 /** Signals an error response or an unreadable response from an OpenStack service. The request changed nothing. */
@@ -15,7 +16,7 @@ final class OpenStackApiException extends RemoteException {
      * @param errorType Neutron's error type, such as {@code SecurityGroupInUse}, or an empty string if the service gave none
      */
     OpenStackApiException(int status, String errorType, String message) {
-        super(message, status == 429 || status >= 500);
+        super(message, HttpTransport.isTransient(status));
         this.status = status;
         this.errorType = errorType;
     }

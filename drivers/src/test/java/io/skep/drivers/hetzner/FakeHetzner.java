@@ -212,6 +212,14 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                     action(
                             switch (path.replaceAll(".*/", "")) {
                                 case "set_rules" -> () -> target.set("rules", body.path("rules"));
+                                case "apply_to_resources" ->
+                                    () -> applyFirewall(
+                                            target,
+                                            body.at("/apply_to/0/server/id").asInt());
+                                case "remove_from_resources" ->
+                                    () -> removeFirewall(
+                                            target,
+                                            body.at("/remove_from/0/server/id").asInt());
                                 case "shutdown", "poweroff" -> () -> target.put("status", "off");
                                 case "poweron" ->
                                     () -> {
@@ -235,6 +243,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                                         && other.path("public_key").equals(body.path("public_key")))),
                 409,
                 "uniqueness_error");
+        require(!path.equals("firewalls") || all(path).size() < 50, 403, "resource_limit_exceeded");
         int id = ++lastId;
         ObjectNode object = ((ObjectNode) body.deepCopy()).put("id", id);
         Map<String, Object> reply = new TreeMap<>(Map.of(path.substring(0, path.length() - 1), object));
@@ -243,7 +252,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             require(body.path("name").asString().matches("[A-Za-z0-9.-]{1,63}"), 400, "invalid_input");
             get("ssh_keys/" + body.at("/ssh_keys/0"));
             get("networks/" + body.at("/networks/0"));
-            get("firewalls/" + body.at("/firewalls/0/firewall"));
+            ObjectNode firewall = get("firewalls/" + body.at("/firewalls/0/firewall"));
             if (body.has("placement_group")) {
                 var members =
                         get("placement_groups/" + body.path("placement_group")).withArrayProperty("servers");
@@ -253,6 +262,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             List.of("location", "server_type", "image")
                     .forEach(name -> object.putObject(name).set("name", body.path(name)));
             object.put("status", "running");
+            applyFirewall(firewall, id);
             guestCalls.add(() -> {
                 Guests.Addresses addresses = guests.map(host -> host.boot(
                                 body.path("name").asString(),
@@ -270,19 +280,32 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
 
     private Object delete(String path, List<Runnable> guestCalls) {
         String name = get(path).path("name").asString();
-        require(
-                all("servers").stream().noneMatch(each -> path.equals("firewalls/" + each.at("/firewalls/0/firewall"))),
-                422,
-                "resource_in_use");
+        require(get(path).path("applied_to").isEmpty(), 422, "resource_in_use");
         stored.remove(path);
         if (!path.startsWith("servers/")) {
             return Map.of();
         }
+        all("firewalls")
+                .forEach(firewall ->
+                        removeFirewall((ObjectNode) firewall, Integer.parseInt(path.substring("servers/".length()))));
         stored.values().stream()
                 .filter(group -> group.has("servers"))
                 .forEach(group -> group.withArrayProperty("servers").removeIf(id -> path.equals("servers/" + id)));
         guestCalls.add(() -> guests.ifPresent(host -> host.remove(name)));
         return Map.of("action", action(() -> {}));
+    }
+
+    private static void applyFirewall(ObjectNode firewall, int server) {
+        firewall.withArrayProperty("applied_to")
+                .addObject()
+                .put("type", "server")
+                .putObject("server")
+                .put("id", server);
+    }
+
+    private static void removeFirewall(ObjectNode firewall, int server) {
+        firewall.withArrayProperty("applied_to")
+                .removeIf(user -> user.at("/server/id").asInt() == server);
     }
 
     private Object action(Runnable effect) {

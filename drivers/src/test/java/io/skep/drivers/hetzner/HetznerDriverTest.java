@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class HetznerDriverTest extends PoweredContract {
     private final FakeHetzner cloud = new FakeHetzner();
@@ -167,6 +168,43 @@ class HetznerDriverTest extends PoweredContract {
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("rejected HCLOUD_TOKEN")
                 .hasMessageNotContaining("revoked");
+    }
+
+    @Test
+    void hosts_with_equal_rules_share_a_firewall_so_that_more_than_fifty_fit() throws Exception {
+        for (int host = 0; host < 51; host++) {
+            driver().create(sites().site(settings()), sites().tag("host" + host));
+        }
+        assertThat(firewallUsers()).containsExactly(51);
+        Map<String, Value> open = new TreeMap<>(settings());
+        open.put("open_ports", Values.texts(List.of("443")));
+
+        driver().create(sites().site(open), sites().tag("host0"));
+        assertThat(firewallUsers()).containsExactlyInAnyOrder(50, 1);
+
+        driver().destroy(sites().site(open), sites().tag("host0"));
+        assertThat(firewallUsers()).containsExactly(50);
+        assertThat(cloud.all("firewalls").getFirst().path("rules")).hasSize(1);
+    }
+
+    @Test
+    void the_firewall_that_an_earlier_release_made_for_a_host_goes_with_its_next_change() throws Exception {
+        HostTag tag = sites().tag("alpha");
+        driver().create(sites().site(settings()), tag);
+        ObjectNode earlier = (ObjectNode) cloud.all("firewalls").getFirst();
+        earlier.put("name", "skep-" + HetznerLabels.id(tag));
+        HetznerLabels.forHost(tag, Map.of()).forEach(earlier.withObjectProperty("labels")::put);
+
+        driver().create(sites().site(settings()), tag);
+
+        assertThat(firewallUsers()).containsExactly(1);
+        assertThat(cloud.all("firewalls")).doesNotContain(earlier);
+    }
+
+    private List<Integer> firewallUsers() {
+        return cloud.all("firewalls").stream()
+                .map(firewall -> firewall.path("applied_to").size())
+                .toList();
     }
 
     @Test

@@ -27,8 +27,8 @@ public interface HttpTransport {
         }
     }
 
-    /** Returns whether a request that got this status may succeed when it is retried. */
+    /** Returns whether a request that got this status may succeed when it is retried. 501 and 505 name what a server can never do. */
     static boolean isTransient(int status) {
-        return status >= 500 || status == 408 || status == 425 || status == 429;
+        return (status >= 500 && status != 501 && status != 505) || status == 408 || status == 425 || status == 429;
     }
 }

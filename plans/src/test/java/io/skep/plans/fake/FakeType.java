@@ -1,6 +1,5 @@
 package io.skep.plans.fake;
 
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
@@ -8,6 +7,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;

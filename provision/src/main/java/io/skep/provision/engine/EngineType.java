@@ -203,7 +203,8 @@ public final class EngineType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(resource.address().as("host")) || dependency.equals(CertificateAuthority.ADDRESS));
+        return Coupling.replacedIf(
+                dependency.equals(resource.address().as("host")) || dependency.equals(CertificateAuthority.ADDRESS));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.core.model.Resource;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.apply.ReadContext;
@@ -8,6 +7,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;

@@ -1,10 +1,10 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -211,10 +210,12 @@ public final class SwarmType implements ResourceType {
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         if (!dependency.kind().equals("engine")) {
-return Coupling.ORDER;
-}
-long managers = resource.dependencies().stream().filter(other -> other.kind().equals("engine")).count();
-return managers > 1 ? Coupling.SURVIVES : Coupling.REPLACED;
+            return Coupling.ORDER;
+        }
+        long managers = resource.dependencies().stream()
+                .filter(other -> other.kind().equals("engine"))
+                .count();
+        return managers > 1 ? Coupling.SURVIVES : Coupling.REPLACED;
     }
 
     /**

@@ -117,7 +117,8 @@ public final class LegacyType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(resource.address().as("host")) || dependency.equals(resource.address().as("engine")));
+        return Coupling.replacedIf(dependency.equals(resource.address().as("host"))
+                || dependency.equals(resource.address().as("engine")));
     }
 
     @Override

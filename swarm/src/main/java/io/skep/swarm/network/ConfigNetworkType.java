@@ -1,12 +1,11 @@
 package io.skep.swarm.network;
 
-import io.skep.swarm.manager.Cluster;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -18,6 +17,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,9 @@ public final class ConfigNetworkType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS) || (ConfigNetworks.hosts(resource.spec()).contains(dependency.as("host")) && List.of("host", "engine").contains(dependency.kind())));
+        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS)
+                || (ConfigNetworks.hosts(resource.spec()).contains(dependency.as("host"))
+                        && List.of("host", "engine").contains(dependency.kind())));
     }
 
     @Override

@@ -1,13 +1,12 @@
 package io.skep.swarm.network;
 
-import io.skep.swarm.manager.Cluster;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
@@ -22,6 +21,7 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.AdoptionCheck;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.OwnedObjects;
 import java.util.List;
@@ -135,7 +135,10 @@ public final class NetworkType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS) || (dependency.kind().equals("config_network") && Values.textOf(resource.spec(), NetworkDocument.CONFIG_FROM).isPresent()));
+        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS)
+                || (dependency.kind().equals("config_network")
+                        && Values.textOf(resource.spec(), NetworkDocument.CONFIG_FROM)
+                                .isPresent()));
     }
 
     @Override

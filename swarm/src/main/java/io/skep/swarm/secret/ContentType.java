@@ -1,13 +1,12 @@
 package io.skep.swarm.secret;
 
-import io.skep.swarm.manager.Cluster;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -20,6 +19,7 @@ import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.AdoptionCheck;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.OwnedObjects;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.skep.swarm.service;
 
-import io.skep.plans.text.value.Value;
-import io.skep.swarm.service.spec.JobRun;
-import io.skep.swarm.build.NodeImagesType;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -18,9 +15,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImageType;
+import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.build.PruneImages;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
@@ -33,6 +32,7 @@ import io.skep.swarm.manager.OwnedObjects;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.FileMapper;
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.NetworkMapper;
 import io.skep.swarm.service.spec.RemovedFields;
 import io.skep.swarm.service.spec.ServiceDocument;
@@ -208,13 +208,16 @@ public final class ServiceType implements ResourceType {
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         Entries spec = resource.spec();
-return switch (dependency.kind()) {
-case "swarm" -> Coupling.REPLACED;
-case NodeImagesType.KIND -> Coupling.SURVIVES;
-case ImageType.KIND -> Coupling.replacedIf(spec.get("image").equals(ImageType.nameOf(dependency)));
-case "volume" -> Coupling.replacedIf(Values.itemsOf(spec, "mount").stream().anyMatch(mount -> mount instanceof Entries entries && entries.get("type").equals(Values.text("cluster"))));
-default -> Coupling.replacedIf(references(spec).contains(dependency));
-};
+        return switch (dependency.kind()) {
+            case "swarm" -> Coupling.REPLACED;
+            case NodeImagesType.KIND -> Coupling.SURVIVES;
+            case ImageType.KIND -> Coupling.replacedIf(spec.get("image").equals(ImageType.nameOf(dependency)));
+            case "volume" ->
+                Coupling.replacedIf(Values.itemsOf(spec, "mount").stream()
+                        .anyMatch(mount -> mount instanceof Entries entries
+                                && entries.get("type").equals(Values.text("cluster"))));
+            default -> Coupling.replacedIf(references(spec).contains(dependency));
+        };
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.skep.swarm.service;
 
-import io.skep.swarm.service.spec.JobRun;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -15,6 +14,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.PausedUpdate;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.RemovedFields;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;

@@ -22,7 +22,7 @@ final class AmazonEc2Machines implements MachineCloud {
             secret-key                 | TEXT   | AWS_SECRET_ACCESS_KEY       |           | SecretKey             |                  | Secret access key
             session-token              | TEXT   | AWS_SESSION_TOKEN           |           | SessionToken          |                  | Session token
             region                     | TEXT   | AWS_DEFAULT_REGION          | us-east-1 | Region                | region           | Region
-            zone                       | TEXT   | AWS_ZONE                    | a         | Zone                  |                  | Letter of the availability zone, unless a subnet is given
+            zone                       | TEXT   | AWS_ZONE                    | a         | Zone                  |                  | Letter of the availability zone, or its name with an endpoint; a subnet overrides it
             vpc-id                     | TEXT   | AWS_VPC_ID                  |           | VpcId                 |                  | VPC, unless a subnet is given
             subnet-id                  | TEXT   | AWS_SUBNET_ID               |           | SubnetId              | subnet           | Subnet
             ami                        | TEXT   | AWS_AMI                     |           | AMI                   | image            | AMI ID; the newest Debian 13 by default
@@ -121,7 +121,10 @@ final class AmazonEc2Machines implements MachineCloud {
             return settings;
         }
         String region = machine.text(DRIVER, "Region");
-        Optional<String> zone = field(machine, "Zone").map(name -> name.startsWith(region) ? name : region + name);
+        // A private cloud names its zones freely. A single letter, such as the default, still follows the region.
+        boolean ownEndpoint = field(machine, "Endpoint").isPresent();
+        Optional<String> zone = field(machine, "Zone")
+                .map(name -> (ownEndpoint && name.length() > 1) || name.startsWith(region) ? name : region + name);
         Entries zoned = CloudFlags.append(settings, "zones", zone.stream().toList());
         return field(machine, "VpcId")
                 .map(vpc -> zoned.with("vpc", Values.text(vpc)))

@@ -96,7 +96,7 @@ record AwsSettingsValidator(Entries settings, List<String> problems) {
     private void checkPlacement() {
         String region = text("region");
         for (String zone : Values.textsOf(settings, "zones")) {
-            if (zone.length() != 1 && !region.isEmpty() && !zone.startsWith(region)) {
+            if (zone.length() != 1 && !region.isEmpty() && !isSet("endpoint") && !zone.startsWith(region)) {
                 problems.add("zones: \"" + zone + "\" is not in the region " + region
                         + ". Use a zone letter, such as \"a\".");
             }

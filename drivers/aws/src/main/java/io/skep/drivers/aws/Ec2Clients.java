@@ -3,6 +3,7 @@ package io.skep.drivers.aws;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.aws.credentials.AwsCredentials;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
@@ -131,7 +132,7 @@ final class Ec2Clients {
     private static boolean isTransient(Throwable error) {
         if (error instanceof SdkServiceException response) {
             return !response.isThrottlingException()
-                    && (response.statusCode() >= 500 || response.isClockSkewException());
+                    && (HttpTransport.isTransient(response.statusCode()) || response.isClockSkewException());
         }
         return error instanceof IOException || (error.getCause() != null && isTransient(error.getCause()));
     }

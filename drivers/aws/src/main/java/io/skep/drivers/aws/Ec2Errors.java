@@ -1,5 +1,6 @@
 package io.skep.drivers.aws;
 
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.CapacityShortage;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class Ec2Errors {
                 error.awsErrorDetails() == null || error.awsErrorDetails().errorMessage() == null
                         ? ""
                         : error.awsErrorDetails().errorMessage();
-        boolean retryable = error.isThrottlingException() || error.statusCode() >= 500;
+        boolean retryable = error.isThrottlingException() || HttpTransport.isTransient(error.statusCode());
         return new Ec2ApiException(
                 code, truncate(apiMessage), describe(action, region, code, truncate(apiMessage)), retryable);
     }

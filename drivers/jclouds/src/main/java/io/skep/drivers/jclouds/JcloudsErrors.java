@@ -1,6 +1,7 @@
 package io.skep.drivers.jclouds;
 
 import com.google.common.base.Throwables;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
@@ -54,7 +55,7 @@ final class JcloudsErrors {
         if (httpFailure != null && httpFailure.getResponse() != null) {
             int status = httpFailure.getResponse().getStatusCode();
             String detail = httpFailure.getContent() == null ? "" : ": " + abbreviate(httpFailure.getContent());
-            return new RemoteException(prefix + " (HTTP " + status + ")" + detail, status == 429 || status >= 500);
+            return new RemoteException(prefix + " (HTTP " + status + ")" + detail, HttpTransport.isTransient(status));
         }
         IOException ioFailure = Throwables2.getFirstThrowableOfType(cause, IOException.class);
         if (ioFailure != null || httpFailure != null) {

@@ -98,7 +98,7 @@ public final class HttpBackend implements RemoteBackend {
     public void clear() throws IOException {
         update(_ -> new TreeMap<>());
         HttpResponse<byte[]> response = transport.send("DELETE", settings.address(), headers, new byte[0]);
-        if (response.statusCode() != 501 && HttpTransport.isTransient(response.statusCode())) {
+        if (HttpTransport.isTransient(response.statusCode())) {
             throw HttpLock.failure("DELETE", response, location());
         }
     }

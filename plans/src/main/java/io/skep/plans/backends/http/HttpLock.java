@@ -152,6 +152,10 @@ final class HttpLock {
         if (HttpTransport.isTransient(response.statusCode()) || response.statusCode() == 423) {
             return RemoteBackend.transientFailure(message, response.headers().firstValue("retry-after"), Instant.now());
         }
+        if (response.statusCode() == 501) {
+            throw new UserError("The server at " + location + " does not implement this request: " + message
+                    + ". Check the address and the methods in the http block.");
+        }
         throw new UserError("The server at " + location + " rejected the request: " + message
                 + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and"
                 + " SKEP_HTTP_PASSWORD)." + (response.statusCode() == 401 ? " A token may have expired." : ""));

@@ -9,7 +9,6 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Implements one kind of resource: its schema, how to read it, and the steps that create, update and destroy it. Each

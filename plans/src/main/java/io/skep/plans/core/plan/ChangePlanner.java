@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
@@ -11,6 +10,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -22,7 +22,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -308,7 +307,8 @@ final class ChangePlanner {
             return new Change.NoOp(address);
         }
         boolean dependencyRecreated = isAffectedByRecreation(resource);
-        if (status != ResourceStatus.MAKING && !recreatedDependencies(resource, Coupling.SURVIVES).isEmpty()) {
+        if (status != ResourceStatus.MAKING
+                && !recreatedDependencies(resource, Coupling.SURVIVES).isEmpty()) {
             diagnostics.put(address, unreachableError(address, unreachable, resource));
             return new Change.NoOp(address);
         }

@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
@@ -9,6 +8,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph.Node;

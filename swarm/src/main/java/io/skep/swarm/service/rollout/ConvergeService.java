@@ -1,7 +1,5 @@
 package io.skep.swarm.service.rollout;
 
-import io.skep.swarm.service.spec.ModeMapper;
-import io.skep.swarm.service.spec.JobRun;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -9,6 +7,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.spec.JobRun;
+import io.skep.swarm.service.spec.ModeMapper;
 import io.skep.swarm.service.spec.Services;
 import io.skep.swarm.service.spec.TaskSnapshot;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.skep.swarm.service.rollout;
 
 import io.skep.plans.retry.TimeLimits;
-import io.skep.swarm.service.spec.JobRun;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ModeMapper;
 import io.skep.swarm.service.spec.TaskSnapshot;
 import java.time.Duration;

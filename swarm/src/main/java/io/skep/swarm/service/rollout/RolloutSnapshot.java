@@ -1,12 +1,12 @@
 package io.skep.swarm.service.rollout;
 
-import io.skep.swarm.service.spec.JobRun;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ModeMapper;
 import io.skep.swarm.service.spec.Services;
 import io.skep.swarm.service.spec.TaskSnapshot;
@@ -53,7 +53,8 @@ record RolloutSnapshot(
                 : Values.longOf(spec, "replicas").orElse(1L);
         JsonNode updateStatus = service.path("UpdateStatus");
         String id = service.path("ID").asString("");
-        List<TaskSnapshot> current = ModeMapper.isJob(spec) ? JobRun.read(manager, service).tasks() : Services.currentTasks(manager, id);
+        List<TaskSnapshot> current =
+                ModeMapper.isJob(spec) ? JobRun.read(manager, service).tasks() : Services.currentTasks(manager, id);
         boolean updating =
                 Set.of("updating", "paused").contains(updateStatus.path("State").asString(""));
         return new RolloutSnapshot(

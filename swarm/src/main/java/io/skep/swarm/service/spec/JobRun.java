@@ -1,15 +1,15 @@
 package io.skep.swarm.service.spec;
 
-import tools.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The latest run of a job. Every update of a job starts a new run, even one that changes nothing, and the tasks of
@@ -24,7 +24,8 @@ public record JobRun(List<TaskSnapshot> tasks, boolean global) {
     public static JobRun read(EngineReader manager, JsonNode job) throws RemoteException, InterruptedException {
         long run = job.at("/JobStatus/JobIteration/Index").asLong(0);
         boolean global = job.at("/Spec/Mode").has("GlobalJob");
-        Map<String, List<String>> filters = Map.of("service", List.of(job.path("ID").asString("")));
+        Map<String, List<String>> filters =
+                Map.of("service", List.of(job.path("ID").asString("")));
         List<TaskSnapshot> tasks = new ArrayList<>();
         for (ObjectNode task : manager.list(ApiPath.to("/tasks").withFilters(filters))) {
             if (task.at("/JobIteration/Index").asLong(0) == run) {

@@ -1,9 +1,9 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.SourceRange;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import io.skep.plans.text.SourceRange;
-import io.skep.plans.resource.Address;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -37,7 +37,8 @@ final class DependsOnConverter {
      * included, because a dependency without changes orders nothing.
      */
     static SortedSet<Address> convert(ComposeService service) {
-        DependsOnConverter converter = new DependsOnConverter(service.stack().model().mapping("services"));
+        DependsOnConverter converter =
+                new DependsOnConverter(service.stack().model().mapping("services"));
         for (Dependency dependency : converter.dependencies(service.name())) {
             converter
                     .reasonToIgnore(service.name(), dependency)
@@ -87,12 +88,10 @@ final class DependsOnConverter {
             case COMPLETED ->
                 Optional.of("Only a job completes. To wait for " + other + ", set its deploy.mode to replicated-job.")
                         .filter(_ -> !isJob(dependency.service()));
-            case STARTED ->
+            default ->
                 Optional.of("A swarm does not start services in order. To make apply wait for " + other
                                 + ", use the condition " + (isJob(dependency.service()) ? COMPLETED : HEALTHY) + ".")
                         .filter(_ -> !isJob(name));
-            default ->
-                Optional.of("The condition for " + other + " must be " + STARTED + ", " + HEALTHY + " or " + COMPLETED + ".");
         };
     }
 

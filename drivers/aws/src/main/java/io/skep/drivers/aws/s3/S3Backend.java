@@ -24,6 +24,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Stores a state in an S3 bucket. Entries are created by {@code PUT} with {@code If-None-Match: *}. Before creating the
@@ -127,7 +128,7 @@ final class S3Backend implements RemoteBackend {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        requests.send("PUT", s3 -> s3.putObject(putRequest(name).build(), RequestBody.fromBytes(content)));
+        requests.send("PUT", s3 -> s3.putObject(putRequest(name, content).build(), RequestBody.fromBytes(content)));
     }
 
     @Override
@@ -161,13 +162,20 @@ final class S3Backend implements RemoteBackend {
     }
 
     private boolean putIfAbsent(String name, byte[] content) throws IOException {
-        PutObjectRequest request = putRequest(name).ifNoneMatch("*").build();
-        return requests.sendExpecting(Set.of(412), "PUT", s3 -> s3.putObject(request, RequestBody.fromBytes(content)))
+        PutObjectRequest request = putRequest(name, content).ifNoneMatch("*").build();
+        return requests.sendExpecting(
+                        Set.of(412),
+                        S3Requests.CONDITIONAL_PUT,
+                        s3 -> s3.putObject(request, RequestBody.fromBytes(content)))
                 .isPresent();
     }
 
-    private PutObjectRequest.Builder putRequest(String name) {
-        return PutObjectRequest.builder().bucket(settings.bucket()).key(settings.key(name));
+    /** A bucket with Object Lock demands a checksum, and {@code Content-MD5} is the one that every server knows. */
+    private PutObjectRequest.Builder putRequest(String name, byte[] content) {
+        return PutObjectRequest.builder()
+                .bucket(settings.bucket())
+                .key(settings.key(name))
+                .contentMD5(Md5Utils.md5AsBase64(content));
     }
 
     private synchronized void checkConditionalWrites() throws IOException {
@@ -179,9 +187,8 @@ final class S3Backend implements RemoteBackend {
         boolean firstCreated = putIfAbsent(PROBE_NAME, content);
         boolean secondCreated = putIfAbsent(PROBE_NAME, content);
         if (firstCreated && secondCreated) {
-            throw new UserError("The S3 server for " + location()
-                    + " ignores If-None-Match, so two processes could change the state"
-                    + " at the same time. Use a server that supports it, or store the state in PostgreSQL.");
+            throw new UserError(
+                    "The S3 server for " + location() + " ignores If-None-Match, " + S3Requests.NO_CONDITIONAL_WRITES);
         }
         conditionalWritesChecked = true;
     }

@@ -21,6 +21,10 @@ import software.amazon.awssdk.services.s3.S3Client;
  * UserError}. No message quotes the server's own, which may repeat the session token.
  */
 final class S3Requests {
+    static final String CONDITIONAL_PUT = "conditional PUT";
+    static final String NO_CONDITIONAL_WRITES = "so two processes could change the state at the same time."
+            + " Use a server that supports it, or store the state in PostgreSQL.";
+
     private static final Set<String> EXPIRED_CODES = Set.of("ExpiredToken", "TokenRefreshRequired");
     /** After {@code RequestTimeTooSkewed}, the SDK signs with the server's time. */
     private static final Set<String> TRANSIENT_CODES = Set.of("RequestTimeout", "RequestTimeTooSkewed");
@@ -70,6 +74,10 @@ final class S3Requests {
         int status = refusal.statusCode();
         String code = code(refusal);
         String message = method + " returned HTTP " + status + (code.isEmpty() ? "" : " " + code);
+        if (method.equals(CONDITIONAL_PUT) && (status == 501 || code.equals("NotImplemented"))) {
+            throw new UserError("The S3 server for " + settings.location() + " does not implement If-None-Match ("
+                    + message + "), " + NO_CONDITIONAL_WRITES);
+        }
         // 409 answers concurrent writes of one object, and does not show whether either succeeded.
         if (HttpTransport.isTransient(status) || status == 409 || TRANSIENT_CODES.contains(code)) {
             return RemoteBackend.transientFailure(message, header(refusal, "Retry-After"), clock.now());

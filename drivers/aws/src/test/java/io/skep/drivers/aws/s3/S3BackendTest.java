@@ -55,6 +55,19 @@ class S3BackendTest extends RemoteBackendContract {
     }
 
     @Test
+    void explains_a_server_without_conditional_writes_and_does_not_retry() {
+        bucket.refuseConditions();
+        assertThatThrownBy(
+                        () -> new RemoteBackendAdapter(newClient(), new FakePace()).create("state-1.json", new byte[0]))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("does not implement If-None-Match")
+                .hasMessageContaining("PostgreSQL");
+        assertThat(bucket.requests())
+                .filteredOn(request -> request.startsWith("PUT"))
+                .hasSize(1);
+    }
+
+    @Test
     void distinguishes_transient_failures_from_permanent_ones() throws Exception {
         RemoteBackend backend = newClient();
         backend.create("first", new byte[0]);

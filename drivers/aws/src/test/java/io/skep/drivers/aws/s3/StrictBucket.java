@@ -24,10 +24,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * A strict mock S3 bucket. It rejects unknown keys, expired sessions, stale timestamps and content that is not signed,
- * lists three keys per page, and honors conditional writes. Tests can inject faults. {@link SeaweedBackendTest} has a
+ * demands a checksum as Object Lock does, lists three keys per page, and honors conditional writes. Tests can inject faults. {@link SeaweedBackendTest} has a
  * server that verifies signatures.
  */
 final class StrictBucket implements AutoCloseable {
@@ -42,6 +43,7 @@ final class StrictBucket implements AutoCloseable {
     private final Deque<Fault> faults = new ArrayDeque<>();
     private final List<String> requests = new ArrayList<>();
     private boolean honorsConditions = true;
+    private boolean implementsConditions = true;
     private boolean hasDirectories;
     private final Set<String> directories = new TreeSet<>();
     private String session = "session";
@@ -99,6 +101,10 @@ final class StrictBucket implements AutoCloseable {
 
     synchronized void ignoreConditions() {
         honorsConditions = false;
+    }
+
+    synchronized void refuseConditions() {
+        implementsConditions = false;
     }
 
     synchronized List<String> requests() {
@@ -168,7 +174,11 @@ final class StrictBucket implements AutoCloseable {
     private void put(HttpExchange exchange, String key, byte[] body) throws IOException {
         Fault fault = faults.poll();
         boolean mustBeAbsent = "*".equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
-        if (fault == Fault.SLOW_DOWN) {
+        if (!Md5Utils.md5AsBase64(body).equals(header(exchange, "Content-MD5"))) {
+            send(exchange, 400, "<Error><Code>InvalidRequest</Code></Error>");
+        } else if (mustBeAbsent && !implementsConditions) {
+            send(exchange, 501, "<Error><Code>NotImplemented</Code></Error>");
+        } else if (fault == Fault.SLOW_DOWN) {
             retryAfter.ifPresent(wait -> exchange.getResponseHeaders().set("Retry-After", wait));
             send(exchange, 503, "<Error><Code>SlowDown</Code></Error>");
         } else if (fault == Fault.REQUEST_TIMEOUT) {
