@@ -41,7 +41,7 @@ final class CrowdedScenarios {
         return new Scenario(operations);
     }
 
-    private static TopologyShape withRandomChange(TopologyShape shape, SplittableRandom random) {
+    static TopologyShape withRandomChange(TopologyShape shape, SplittableRandom random) {
         return switch (random.nextInt(12)) {
             case 0 -> shape.with("autolock", Boolean.toString(random.nextBoolean()));
             case 1 -> shape.with("task_history_limit", Integer.toString(1 + random.nextInt(2)));

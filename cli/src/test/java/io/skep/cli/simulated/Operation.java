@@ -7,7 +7,8 @@ import java.util.SplittableRandom;
  * One event in a scenario, written as one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
  *
  * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link CompetingProcess} ({@code save}, {@code
- *     saved}), or an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader})
+ *     saved}), an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), or
+ *     {@code mend}, which ends all faults
  * @param argument a shape or a host name
  * @param kill the number of the event at which the process is killed; 0 never kills it, and a negative number counts
  *     only state writes
@@ -34,11 +35,16 @@ public record Operation(String verb, String argument, int kill, String faults) {
         if (kind == 0) {
             return new Operation("destroy", "", kill(random), faults(random));
         } else if (kind < 4 && !shape.hosts().isEmpty()) {
-            List<String> names = List.copyOf(shape.hosts().keySet());
-            String verb = List.of("vanish", "reboot", "cut", "leader", "disk").get(random.nextInt(5));
-            return new Operation(verb, names.get(random.nextInt(names.size())), 0, "");
+            return disturbance(random, shape);
         }
         return new Operation("apply", shape.toString().strip(), kill(random), faults(random));
+    }
+
+    /** Returns an external event on one of the hosts. */
+    static Operation disturbance(SplittableRandom random, TopologyShape shape) {
+        List<String> names = List.copyOf(shape.hosts().keySet());
+        String verb = List.of("vanish", "reboot", "cut", "leader", "disk").get(random.nextInt(5));
+        return new Operation(verb, names.get(random.nextInt(names.size())), 0, "");
     }
 
     private static int kill(SplittableRandom random) {

@@ -31,7 +31,7 @@ final class PlacementScenarios {
 
     private final SplittableRandom random;
 
-    private PlacementScenarios(long seed) {
+    PlacementScenarios(long seed) {
         this.random = new SplittableRandom(seed);
     }
 
@@ -83,7 +83,7 @@ final class PlacementScenarios {
         };
     }
 
-    private TopologyShape withRandomChange(TopologyShape shape) {
+    TopologyShape withRandomChange(TopologyShape shape) {
         String host = pick(List.copyOf(shape.hosts().keySet()));
         String service = pick(SERVICES);
         return switch (random.nextInt(29)) {
@@ -132,7 +132,7 @@ final class PlacementScenarios {
     }
 
     /** Returns whether every task has an active node. The reservations are small enough for any spread of the tasks. */
-    private static boolean isPlaceable(TopologyShape shape) {
+    static boolean isPlaceable(TopologyShape shape) {
         return SERVICES.stream().allMatch(service -> {
             long nodes = shape.hosts().keySet().stream()
                     .filter(host -> shape.setting("availability-" + host).isEmpty())

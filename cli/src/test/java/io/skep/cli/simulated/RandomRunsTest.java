@@ -76,6 +76,11 @@ class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_in_the_long_runs_of_real_hosts() throws Exception {
+        runSeries(new Series("long", LongScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 300), 500)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }

@@ -29,7 +29,7 @@ final class ReplacementScenarios {
         return new Scenario(operations);
     }
 
-    private static TopologyShape mutate(TopologyShape shape, SplittableRandom random) {
+    static TopologyShape mutate(TopologyShape shape, SplittableRandom random) {
         String image = random.nextBoolean() ? "debian-13" : "ubuntu-24.04";
         return switch (random.nextInt(6)) {
             case 0 -> shape.with("image-worker", image);

@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
  * The operations of one simulated run, written one per line. After the last operation, all faults are cleared, the last
  * desired topology must be reached, and a destroy must then remove everything.
  */
-record Scenario(List<Operation> operations) {
+public record Scenario(List<Operation> operations) {
 
     private static final int MAX_ATTEMPTS = 4;
 
     /** An invariant that did not hold. */
     record Violation(String invariant, String detail, Operation operation) {}
 
-    Scenario {
+    public Scenario {
         operations = List.copyOf(operations);
     }
 
@@ -166,7 +166,7 @@ record Scenario(List<Operation> operations) {
      * Parses the format of {@link #toString}. Lines that start with {@code #} are comments that say why the scenario is
      * kept.
      */
-    static Scenario parse(String text) {
+    public static Scenario parse(String text) {
         return new Scenario(text.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(Operation::parse)

@@ -18,7 +18,13 @@ public record TopologyShape(
 
     public static final String TOPOLOGY = "shop";
 
-    private static final List<String> NAMES = List.of("alpha", "bravo", "charlie", "delta", "echo", "foxtrot");
+    /** What the value of the secret starts with. The setting {@code token} is the rest. */
+    public static final String SECRET_PREFIX = "hunter2-is-the-password-";
+
+    /** The environment in which a shape with a secret is read. */
+    public static final Map<String, String> ENVIRONMENT = Map.of("SKEP_VAR_password", SECRET_PREFIX);
+
+    public static final List<String> NAMES = List.of("alpha", "bravo", "charlie", "delta", "echo", "foxtrot");
     private static final List<String> VERSIONS = List.of("27.5", "28.5", "29.0");
 
     static TopologyShape random(SplittableRandom random) {
@@ -87,7 +93,7 @@ public record TopologyShape(
     }
 
     /** Returns a setting, or an empty string if it is not set. */
-    String setting(String name) {
+    public String setting(String name) {
         return settings.getOrDefault(name, "");
     }
 
@@ -134,21 +140,51 @@ public record TopologyShape(
         return shape;
     }
 
+    /** The parts of a topology's text that depend on where it runs. The defaults are those of the simulated fleet. */
+    public interface Platform {
+        default String header() {
+            return "skep { name = \"" + TOPOLOGY + "\" }\n";
+        }
+
+        /** Returns a host's driver block. The image is empty if the shape sets none. */
+        default String driver(String host, String image) {
+            return "driver \"simulated\" {%s}".formatted(image.isEmpty() ? "" : " image = \"" + image + "\" ");
+        }
+
+        /** Returns the engine's source and options, given the shape's version and options. */
+        default String engine(String version, String options) {
+            return "  version = \"%s\"\n%s"
+                    .formatted(version, options.isEmpty() ? "" : "  options = { " + options + " }\n");
+        }
+
+        /** Returns further lines for a service's block. */
+        default List<String> service(String name) {
+            return List.of();
+        }
+
+        /** Returns further lines for each service's {@code update} block. */
+        default List<String> update() {
+            return List.of();
+        }
+    }
+
     public String toHcl() {
-        StringBuilder text = new StringBuilder("skep { name = \"" + TOPOLOGY + "\" }\n");
+        return toHcl(new Platform() {});
+    }
+
+    public String toHcl(Platform platform) {
+        StringBuilder text = new StringBuilder(platform.header());
         String authority = settings.getOrDefault("tls", "");
-        text.append("engine \"all\" {\n  version = \"%s\"\n  labels = { size = \"%s\" }\n%s}\n"
+        text.append("engine \"all\" {\n%s  labels = { size = \"%s\" }\n%s}\n"
                 .formatted(
-                        settings.getOrDefault("version", "28.5"),
+                        platform.engine(settings.getOrDefault("version", "28.5"), render("mtu = %s", "engine_mtu")),
                         settings.getOrDefault("size", "none"),
-                        render("  options = { mtu = %s }\n", "engine_mtu")
-                                + (authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n")));
+                        authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n"));
         if (!authority.isEmpty()) {
             text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n}\n".formatted(authority));
         }
         hosts.forEach((name, role) -> {
-            text.append("host \"%s\" {\n  driver \"simulated\" {%s}\n"
-                    .formatted(name, renderSetting("image", imageKey(name))));
+            text.append("host \"%s\" {\n  %s\n".formatted(name, platform.driver(name, setting(imageKey(name)))));
             if (!role.equals("bare")) {
                 text.append("  engine { profile = engine.all %s}\n"
                         .formatted(render(" labels = { disk = \"%s\" } ", "disk-" + name)));
@@ -173,6 +209,7 @@ public record TopologyShape(
             if (settings.containsKey("batch")) {
                 text.append("  upgrade { batch = %s }\n".formatted(settings.get("batch")));
             }
+            text.append(render("  rotate { ca = %s }\n", "swarm_ca"));
             text.append("}\nnetwork \"front\" {\n  driver = \"overlay\"\n");
             for (String key : List.of("mtu", "subnet")) {
                 if (settings.containsKey(key)) {
@@ -183,7 +220,11 @@ public record TopologyShape(
             if (settings.containsKey("page")) {
                 text.append("config \"page\" { value = \"%s\" }\n".formatted(settings.get("page")));
             }
-            services.forEach((name, size) -> text.append(renderService(name, size)));
+            text.append(render("""
+                variable "password" { sensitive = true }
+                secret "token" { value = "${var.password}%s" }
+                """, "token"));
+            services.forEach((name, size) -> text.append(renderService(name, size, platform)));
         }
         return text.toString();
     }
@@ -197,7 +238,7 @@ public record TopologyShape(
         return settings.containsKey(key) ? template.replace("%s", setting(key)) : "";
     }
 
-    private String renderService(String name, String size) {
+    private String renderService(String name, String size, Platform platform) {
         List<String> lines = new ArrayList<>(List.of(
                 "image = \"img:" + settings.getOrDefault("tag-" + name, "1") + "\"", "networks = [network.front]"));
         String mountType = setting("volume-" + name).startsWith("/") ? "bind" : "volume";
@@ -209,8 +250,17 @@ public record TopologyShape(
         lines.add(size.equals("global") ? "" : render("max_per_node = %s", "max-" + name));
         lines.removeIf(String::isEmpty);
         lines.add(size.equals("global") ? "mode = \"global\"" : "replicas = " + size);
-        if (settings.containsKey("order") && !size.equals("global")) {
-            lines.add("update { order = \"%s\" }".formatted(settings.get("order")));
+        lines.addAll(platform.service(name));
+        List<String> update = new ArrayList<>(platform.update());
+        String order = settings.getOrDefault("order-" + name, setting("order"));
+        if (!order.isEmpty() && !size.equals("global")) {
+            update.add("order = \"%s\"".formatted(order));
+        }
+        if (!update.isEmpty()) {
+            lines.add("update {\n    %s\n  }".formatted(String.join("\n    ", update)));
+        }
+        if (settings.containsKey("token")) {
+            lines.add("secret { source = secret.token }");
         }
         if (settings.containsKey("restart")) {
             lines.add("restart { condition = \"%s\" }".formatted(settings.get("restart")));

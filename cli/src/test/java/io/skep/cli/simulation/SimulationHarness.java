@@ -224,6 +224,7 @@ public final class SimulationHarness implements AutoCloseable {
                         .run(cachedTopology(TopologyShape.parse(operation.argument())), PlanOptions.DEFAULT)
                         .plan());
             case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
+            case "mend" -> world.mend();
             default -> disturb(operation.verb(), operation.argument());
         }
         return new RunResult(
@@ -350,7 +351,7 @@ public final class SimulationHarness implements AutoCloseable {
     /** Parses the topology of a shape and adds the configuration that is derived from several blocks. */
     static Topology topology(TopologyShape shape) {
         Diagnostics problems = new Diagnostics();
-        Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), Map.of(), problems)
+        Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
                 .read(DIRECTORY, Map.of("main.hcl", shape.toHcl()), Map.of(), List.of());
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(shape.toHcl() + problems.list());

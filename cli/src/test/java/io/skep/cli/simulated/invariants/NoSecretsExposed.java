@@ -1,5 +1,6 @@
 package io.skep.cli.simulated.invariants;
 
+import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulation.SimulationHarness;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
  */
 public final class NoSecretsExposed implements Invariant {
 
-    private static final List<String> SECRET_MARKERS = List.of("secretof", "SWMKEY", "PRIVATE KEY");
+    private static final List<String> SECRET_MARKERS = List.of("secretof", "SWMKEY", "PRIVATE KEY", TopologyShape.SECRET_PREFIX);
 
     private int checkedDocuments;
     private int checkedMessages;
