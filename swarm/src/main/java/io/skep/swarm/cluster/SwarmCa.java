@@ -120,16 +120,20 @@ final class SwarmCa {
     private static Optional<Entries> pollRotation(EngineApi manager, List<String> downNodes)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
-        if (!isRotating(membership.cluster())) {
-            return Optional.of(Cluster.caOutputs(membership));
-        }
+        boolean rotating = isRotating(membership.cluster());
+        String root = Cluster.rootCertificate(membership.cluster());
+        boolean trusted = true;
         downNodes.clear();
         for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
-            if (!node.path("Status").path("State").asString("").equals("ready")) {
-                downNodes.add(node.path("Description").path("Hostname").asString("?"));
+            if (node.at("/Status/State").asString("").equals("ready")) {
+                trusted &= isSamePem(root, node.at("/Description/TLSInfo/TrustRoot").asString(root));
+            } else if (rotating) {
+                downNodes.add(node.at("/Description/Hostname").asString("?"));
             }
         }
-        return Optional.empty();
+        // The swarm ends a rotation when every node has a certificate from the new root, and only then tells the nodes to
+        // trust that root. A node that restarts in between, or sees another rotation, may never trust the others again.
+        return rotating || !trusted ? Optional.empty() : Optional.of(Cluster.caOutputs(membership));
     }
 
     /** Returns whether two PEM texts are equal, ignoring whitespace and line breaks. */

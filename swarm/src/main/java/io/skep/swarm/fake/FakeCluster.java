@@ -131,6 +131,14 @@ final class FakeCluster {
         return FakeResponse.empty();
     }
 
+    String root() {
+        return generatedState().path("Root").asString("");
+    }
+
+    boolean hasRotated() {
+        return generatedState().has("Readings");
+    }
+
     boolean isRotating() {
         return generatedState().has("Next");
     }

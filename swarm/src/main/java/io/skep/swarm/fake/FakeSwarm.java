@@ -308,15 +308,27 @@ public final class FakeSwarm {
         return nodeId;
     }
 
-    /** Returns the swarm as a manager describes it. Each call advances a pending root CA rotation. */
+    /** Returns the swarm as a manager describes it. Each call advances a pending root CA rotation, after
+     * which the nodes learn the new root one by one. */
     synchronized ObjectNode description(boolean includeTokens) {
         if (cluster.isRotating()) {
             raft.refresh();
+            store.list("nodes").forEach(this::trustCurrentRoot);
             cluster.advanceRotation(store.list("nodes").stream()
                     .allMatch(node ->
                             node.path("Status").path("State").asString("").equals("ready")));
+        } else if (cluster.hasRotated()) {
+            store.list("nodes").stream()
+                    .filter(node -> !node.at("/Description/TLSInfo/TrustRoot").asString(cluster.root()).equals(cluster.root()))
+                    .findFirst()
+                    .ifPresent(this::trustCurrentRoot);
         }
         return cluster.description(includeTokens);
+    }
+
+    private void trustCurrentRoot(ObjectNode node) {
+        node.withObject("/Description/TLSInfo").put("TrustRoot", cluster.root());
+        store.save("nodes", node);
     }
 
     synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {

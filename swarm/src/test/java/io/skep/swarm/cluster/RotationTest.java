@@ -72,6 +72,17 @@ class RotationTest {
     }
 
     @Test
+    void waits_until_every_node_trusts_the_new_root_certificate() throws Exception {
+        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
+
+        swarm(fleet, Entries.NONE).apply(rotate("ca", "2"));
+
+        assertThat(fleet.swarmOf("a").objects("nodes"))
+                .extracting(node -> Cluster.digest(node.at("/Description/TLSInfo/TrustRoot").asString()))
+                .containsOnly(digest(fleet));
+    }
+
+    @Test
     void an_interrupted_rotation_is_reported_as_pending_and_is_not_started_again() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         ResourceUpdateFixture swarm = swarm(fleet, Entries.NONE);
