@@ -68,7 +68,8 @@ final class BalancedClients implements AutoCloseable {
         String value = "w" + nextWrite.incrementAndGet();
         Optional<String> reply =
                 get(RandomLab.DB_PORT, "/cgi-bin/put?" + value).filter(text -> text.startsWith("stored "));
-        reply.ifPresent(text -> writes.put(value, text.substring("stored ".length()).strip()));
+        reply.ifPresent(
+                text -> writes.put(value, text.substring("stored ".length()).strip()));
         return reply.isPresent();
     }
 
@@ -89,9 +90,10 @@ final class BalancedClients implements AutoCloseable {
 
     Optional<String> get(String host, int port, String path) {
         try {
-            HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + lab.address(host) + ":" + port + path)
-                    .toURL()
-                    .openConnection(Proxy.NO_PROXY);
+            HttpURLConnection connection =
+                    (HttpURLConnection) URI.create("http://" + lab.address(host) + ":" + port + path)
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout(2_000);
             connection.setReadTimeout(10_000);
             try (InputStream body = connection.getInputStream()) {

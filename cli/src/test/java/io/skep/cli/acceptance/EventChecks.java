@@ -38,8 +38,8 @@ final class EventChecks {
             Episode episode, List<Entry> events, SwarmSnapshot after, BiConsumer<String, String> violated) {
         EventChecks checks = new EventChecks(episode, violated);
         events.stream()
-                .filter(event ->
-                        event.what().startsWith("node ") && !event.attribute("name").isEmpty())
+                .filter(event -> event.what().startsWith("node ")
+                        && !event.attribute("name").isEmpty())
                 .forEach(event -> checks.hostOfNode.putIfAbsent(event.id(), event.attribute("name")));
         Stream.concat(episode.before().nodes().stream(), after.nodes().stream())
                 .forEach(node -> checks.hostOfNode.put(node.path("ID").asString(), SwarmSnapshot.hostOf(node)));
@@ -126,9 +126,12 @@ final class EventChecks {
     /** A swarm's only manager cannot restart and keep a quorum. */
     private void checkQuorum(Entry event, String host) {
         long present = voters.stream()
-                .filter(voter -> listening.contains(voter) || episode.surprised().contains(voter))
+                .filter(voter ->
+                        listening.contains(voter) || episode.surprised().contains(voter))
                 .count();
-        if (voters.size() > 1 && present * 2 <= voters.size() && !episode.surprised().contains(host)) {
+        if (voters.size() > 1
+                && present * 2 <= voters.size()
+                && !episode.surprised().contains(host)) {
             violated.accept(
                     "QuorumHeld", "of the managers " + voters + ", only " + listening + " listen at " + event.time());
         }

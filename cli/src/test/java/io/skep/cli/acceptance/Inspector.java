@@ -83,7 +83,8 @@ final class Inspector {
 
     /** Checks an episode that has ended, and returns the hosts that the swarm evicted by itself. */
     Set<String> check(Episode episode, SwarmSnapshot after) throws InterruptedException {
-        Set<String> evicted = EventChecks.run(episode, events.since(episode.before().time()), after, violated);
+        Set<String> evicted =
+                EventChecks.run(episode, events.since(episode.before().time()), after, violated);
         boolean calm = episode.struck().isEmpty() && evicted.isEmpty();
         if (calm) {
             checkRequests(episode);
@@ -152,7 +153,8 @@ final class Inspector {
                 && !episode.announces("left_behind", "service.db")
                 && !episode.announces("losses", "service.db")) {
             violated.accept(
-                    "NoWriteLeftBehind", "db no longer serves " + parted.size() + " writes, such as " + parted.getFirst());
+                    "NoWriteLeftBehind",
+                    "db no longer serves " + parted.size() + " writes, such as " + parted.getFirst());
         }
     }
 

@@ -64,7 +64,11 @@ class InspectorTest {
 
         assertThat(newlyViolated())
                 .containsOnly(
-                        "ImpactIsUpperBound", "NoFailedRequest", "NoWriteLost", "NoWriteLeftBehind", "ForeignUntouched");
+                        "ImpactIsUpperBound",
+                        "NoFailedRequest",
+                        "NoWriteLost",
+                        "NoWriteLeftBehind",
+                        "ForeignUntouched");
     }
 
     @Test

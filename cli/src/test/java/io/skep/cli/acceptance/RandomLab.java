@@ -21,9 +21,10 @@ record RandomLab(long seed) implements TopologyShape.Platform {
     private static final String WEB = "mkdir /tmp/www && cat /page /run/secrets/token >/tmp/www/index.html;";
 
     /** Acknowledges a write with the name of its node, and only once it is in the volume. */
-    private static final String DB = "mkdir -p /tmp/www/cgi-bin && cd /tmp/www && ln -s /data/log log && printf '%s\\\\n'"
-            + " '#!/bin/sh' 'echo $QUERY_STRING >>/data/log && echo && echo stored $NODE' >cgi-bin/put"
-            + " && chmod +x cgi-bin/put &&";
+    private static final String DB =
+            "mkdir -p /tmp/www/cgi-bin && cd /tmp/www && ln -s /data/log log && printf '%s\\\\n'"
+                    + " '#!/bin/sh' 'echo $QUERY_STRING >>/data/log && echo && echo stored $NODE' >cgi-bin/put"
+                    + " && chmod +x cgi-bin/put &&";
 
     String name() {
         return "random" + seed;

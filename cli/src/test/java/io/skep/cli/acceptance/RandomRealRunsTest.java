@@ -32,8 +32,9 @@ class RandomRealRunsTest {
     @MethodSource("seeds")
     void the_guarantees_hold_on_real_hosts(long seed) throws Exception {
         String file = System.getProperty("skep.scenario", "");
-        Scenario scenario =
-                file.isEmpty() ? LongScenarios.scenario(seed, Integer.getInteger("skep.edits", 25)) : Scenario.parse(Files.readString(Path.of(file)));
+        Scenario scenario = file.isEmpty()
+                ? LongScenarios.scenario(seed, Integer.getInteger("skep.edits", 25))
+                : Scenario.parse(Files.readString(Path.of(file)));
         RandomLab lab = new RandomLab(seed);
         Path directory = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target", "random").toAbsolutePath()), "seed-" + seed + "-");

@@ -129,7 +129,8 @@ final class RealRun implements AutoCloseable {
         RunningProcess apply = skep().start("apply", "-auto-approve", "-json");
         try {
             if (!operation.faults().isEmpty()) {
-                SplittableRandom random = new SplittableRandom(operation.faults().hashCode());
+                SplittableRandom random =
+                        new SplittableRandom(operation.faults().hashCode());
                 String verb = operation.faults().split("=", 2)[0];
                 List<String> hosts = List.copyOf(shape.hosts().keySet());
                 if (reaches(apply, 1 + random.nextInt(2))) {
@@ -157,7 +158,8 @@ final class RealRun implements AutoCloseable {
     /** Waits until steps have started or ended that many times. Returns false if the apply ends first. */
     private static boolean reaches(RunningProcess apply, int count) throws InterruptedException {
         Instant deadline = Instant.now().plus(TIME_LIMIT);
-        while (!apply.process().waitFor(50, TimeUnit.MILLISECONDS) && Instant.now().isBefore(deadline)) {
+        while (!apply.process().waitFor(50, TimeUnit.MILLISECONDS)
+                && Instant.now().isBefore(deadline)) {
             if (STEP.matcher(apply.text()).results().count() >= count) {
                 return true;
             }
@@ -230,7 +232,9 @@ final class RealRun implements AutoCloseable {
         if (shape.setting("autolock").equals("true") && events.managers().size() == 1) {
             environment.put(
                     "SKEP_UNLOCK_KEY",
-                    lab.lab().exec(manager, "docker", "swarm", "unlock-key", "-q").getFirst());
+                    lab.lab()
+                            .exec(manager, "docker", "swarm", "unlock-key", "-q")
+                            .getFirst());
         }
     }
 
@@ -265,7 +269,8 @@ final class RealRun implements AutoCloseable {
         for (String host : events.hosts()) {
             Files.writeString(
                     kept.resolve(host + ".log"),
-                    lab.attempt(host, "journalctl --no-pager -o short-iso-precise").text());
+                    lab.attempt(host, "journalctl --no-pager -o short-iso-precise")
+                            .text());
         }
         Files.write(
                 kept.resolve("events.log"),

@@ -52,9 +52,8 @@ public final class LongScenarios {
             }
             shape = edited(shape);
             int kill = random.nextInt(10) < 3 ? -1 - random.nextInt(random.nextBoolean() ? 4 : 16) : 0;
-            String faults = !disturbed && random.nextInt(4) == 0
-                    ? pick(FAULTS) + ",seed=" + random.nextInt(1_000_000)
-                    : "";
+            String faults =
+                    !disturbed && random.nextInt(4) == 0 ? pick(FAULTS) + ",seed=" + random.nextInt(1_000_000) : "";
             operations.add(new Operation("apply", Operation.apply(shape).argument(), kill, faults));
             if (disturbed || !faults.isEmpty()) {
                 operations.add(new Operation("mend", "", 0, ""));

@@ -126,12 +126,14 @@ final class SwarmCa {
         downNodes.clear();
         for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
             if (node.at("/Status/State").asString("").equals("ready")) {
-                trusted &= isSamePem(root, node.at("/Description/TLSInfo/TrustRoot").asString(root));
+                trusted &= isSamePem(
+                        root, node.at("/Description/TLSInfo/TrustRoot").asString(root));
             } else if (rotating) {
                 downNodes.add(node.at("/Description/Hostname").asString("?"));
             }
         }
-        // The swarm ends a rotation when every node has a certificate from the new root, and only then tells the nodes to
+        // The swarm ends a rotation when every node has a certificate from the new root, and only then tells the nodes
+        // to
         // trust that root. A node that restarts in between, or sees another rotation, may never trust the others again.
         return rotating || !trusted ? Optional.empty() : Optional.of(Cluster.caOutputs(membership));
     }

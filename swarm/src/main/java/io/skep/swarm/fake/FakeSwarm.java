@@ -319,7 +319,9 @@ public final class FakeSwarm {
                             node.path("Status").path("State").asString("").equals("ready")));
         } else if (cluster.hasRotated()) {
             store.list("nodes").stream()
-                    .filter(node -> !node.at("/Description/TLSInfo/TrustRoot").asString(cluster.root()).equals(cluster.root()))
+                    .filter(node -> !node.at("/Description/TLSInfo/TrustRoot")
+                            .asString(cluster.root())
+                            .equals(cluster.root()))
                     .findFirst()
                     .ifPresent(this::trustCurrentRoot);
         }

@@ -78,7 +78,8 @@ class RotationTest {
         swarm(fleet, Entries.NONE).apply(rotate("ca", "2"));
 
         assertThat(fleet.swarmOf("a").objects("nodes"))
-                .extracting(node -> Cluster.digest(node.at("/Description/TLSInfo/TrustRoot").asString()))
+                .extracting(node ->
+                        Cluster.digest(node.at("/Description/TLSInfo/TrustRoot").asString()))
                 .containsOnly(digest(fleet));
     }
 

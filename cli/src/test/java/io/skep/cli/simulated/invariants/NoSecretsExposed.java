@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  */
 public final class NoSecretsExposed implements Invariant {
 
-    private static final List<String> SECRET_MARKERS = List.of("secretof", "SWMKEY", "PRIVATE KEY", TopologyShape.SECRET_PREFIX);
+    private static final List<String> SECRET_MARKERS =
+            List.of("secretof", "SWMKEY", "PRIVATE KEY", TopologyShape.SECRET_PREFIX);
 
     private int checkedDocuments;
     private int checkedMessages;
