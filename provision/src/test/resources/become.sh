@@ -21,6 +21,26 @@ rpm_repository() {
   printf '[%s]\nname=%s\nbaseurl=file:///srv/%s\nenabled=1\ngpgkey=file:///srv/rocky/gpg\ngpgcheck=%s\n' "$system" "$system" "$system" "$2" > "$1/$system.repo"
 }
 
+# As its images are, the system is locked to the repository of its own release. Only "latest" has the newer engine.
+amzn() {
+  rpm_repository /etc/yum.repos.d 0
+  rm /etc/dnf/vars/releasever
+  sed -i 's,^baseurl=.*,&/$releasever,' /etc/yum.repos.d/amzn.repo
+  cd /srv/amzn
+  mkdir latest 2023.1
+  rm -r repodata
+  cp x86_64/docker-26* 2023.1
+  mv x86_64 latest
+  ln -s latest 2023.2
+  for version in 2023.1 2023.2; do
+    printf 'Name: system-release\nVersion: %s\nRelease: 1\nSummary: -\nLicense: MIT\nProvides: system-release(releasever) = %s\n%%description\n-\n%%files\n' \
+      $version $version > spec
+    rpmbuild --quiet -bb --define "_rpmdir $PWD/$version" spec
+    createrepo_c -q $version/
+  done
+  rpm -i 2023.1/*/system-release-*.rpm
+}
+
 # One package with both programs, which starts the engine and leaves it running when it is upgraded.
 ubuntu() {
   engines
@@ -109,7 +129,7 @@ rm /etc/os-release
 printf 'ID=%s\nVERSION_ID=%s\n' "$system" "$release" > /etc/os-release
 case $system in
 rocky) mkdir -p /etc/dnf/vars /etc/yum.repos.d && echo "$release" > /etc/dnf/vars/releasever ;;
-fedora | amzn) rpm_repository /etc/yum.repos.d 1 ;;
+fedora) rpm_repository /etc/yum.repos.d 1 ;;
 opensuse-leap)
   # This zypper does not understand what this rpm says of a signature.
   rpm_repository /etc/zypp/repos.d 0

@@ -123,6 +123,11 @@ class OtherSystemsTest {
         try (LabHost host = startHost()) {
             emulate(system, host);
             record(system, host);
+            if (system == EmulatedSystem.AMAZON) {
+                assertThat(host.exec("rpm -q system-release"))
+                        .as("the patches came from a later release than the image's")
+                        .startsWith("system-release-2023.2");
+            }
         }
     }
 

@@ -27,6 +27,22 @@ public record RpmPackages(
         implements EngineInstaller {
 
     private static final String FIND_PACKAGE_MANAGER = "tool=$(command -v dnf || command -v yum) || exit 1\n";
+
+    /**
+     * An image of Amazon Linux 2023 is locked to the repository of its own date, which never gets an update. A {@code
+     * releasever} that the host's administrator has set is respected.
+     */
+    private static final String UNLOCK_RELEASE = """
+            if grep -qE '^VERSION_ID="?20[0-9]{2}' /etc/os-release; then
+              if release=$(cat /etc/dnf/vars/releasever /etc/yum/vars/releasever 2> /dev/null | grep -m 1 .); then
+                [ "$release" = latest ] || echo "note: the host's releasever file keeps its packages at release $release"
+              else
+                latest_dnf() { dnf --releasever=latest "$@"; }
+                tool=latest_dnf
+              fi
+            fi
+            """;
+
     private static final Set<String> PACKAGE_MANAGERS = Set.of("dnf", "yum");
 
     /**
@@ -85,7 +101,7 @@ public record RpmPackages(
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
         return PackageScript.of(PackageScript.waitForCloudInit(facts)
-                + FIND_PACKAGE_MANAGER
+                + findPackageManager()
                 + repository.map(docker -> docker.script(facts)).orElse("")
                 + (forceUpdate ? "\"$tool\" -q clean expire-cache\n" : "")
                 + "\"$tool\" -y makecache\n");
@@ -100,7 +116,7 @@ public record RpmPackages(
         return Command.readOnly(
                 "sh",
                 "-c",
-                FIND_PACKAGE_MANAGER + "\"$tool\" -q -C list --showduplicates " + enginePackage + " " + cliPackage
+                findPackageManager() + "\"$tool\" -q -C list --showduplicates " + enginePackage + " " + cliPackage
                         + "\nexit 0\n");
     }
 
@@ -113,7 +129,7 @@ public record RpmPackages(
     @Override
     public Command install(Optional<String> version, String listing) {
         String quotedSpecs = quotedSpecs(version, listing);
-        return PackageScript.of(FIND_PACKAGE_MANAGER + """
+        return PackageScript.of(findPackageManager() + """
             "$tool" -q -y versionlock delete %1$s > /dev/null 2>&1
             "$tool" -y install %2$s && { rpm -q %2$s > /dev/null || "$tool" -y downgrade %2$s; }
             status=$?
@@ -130,7 +146,7 @@ public record RpmPackages(
     /** Leaves the version locks in place and only ignores them. dnf 5 has them built in, and the others use a plug-in. */
     @Override
     public Optional<Command> download(Optional<String> version, String listing) {
-        return Optional.of(PackageScript.of(FIND_PACKAGE_MANAGER + """
+        return Optional.of(PackageScript.of(findPackageManager() + """
             ignore=--disableplugin=versionlock
             case $("$tool" --version) in dnf5*) ignore='--setopt=disable_excludes=*' ;; esac
             "$tool" -y "$ignore" install --downloadonly %s
@@ -160,8 +176,13 @@ public record RpmPackages(
         return Command.mutating(
                 "sh",
                 "-c",
-                FIND_PACKAGE_MANAGER + "\"$tool\" -q -y versionlock delete " + lockedPackages()
+                findPackageManager() + "\"$tool\" -q -y versionlock delete " + lockedPackages()
                         + " > /dev/null 2>&1\nexit 0\n");
+    }
+
+    /** Returns script lines that set {@code $tool} to the command that runs the package manager. */
+    private String findPackageManager() {
+        return FIND_PACKAGE_MANAGER + (systems.contains("amzn") ? UNLOCK_RELEASE : "");
     }
 
     private String lockedPackages() {
@@ -170,13 +191,13 @@ public record RpmPackages(
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(PackageScript.of(FIND_PACKAGE_MANAGER + "\"$tool\" -y remove " + enginePackage + " "
+        return Optional.of(PackageScript.of(findPackageManager() + "\"$tool\" -y remove " + enginePackage + " "
                 + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT));
     }
 
     @Override
     public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + FIND_PACKAGE_MANAGER
+        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + findPackageManager()
                 + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n"));
     }
 }

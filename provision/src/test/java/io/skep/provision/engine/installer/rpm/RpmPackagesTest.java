@@ -1,5 +1,8 @@
 package io.skep.provision.engine.installer.rpm;
 
+import io.skep.plans.remote.Command;
+import java.nio.file.Files;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.provision.engine.LocalShell;
@@ -147,6 +150,33 @@ class RpmPackagesTest {
         assertThat(fedora.prepare(facts("fedora", "43", "dnf"), false).line())
                 .doesNotContain("download.docker.com")
                 .contains("makecache");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"amzn, 2023, '', true", "amzn, 2023, 2023.6.20241031, false", "amzn, 2, '', false", "fedora, 43, '', false"})
+    void only_amazon_linux_2023_without_a_chosen_release_takes_the_latest(
+            String system, String version, String chosen, boolean latest) throws Exception {
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("dnf", "echo \"$*\" >> ran");
+        shell.stub("rpm", "echo docker");
+        Files.writeString(directory.resolve("os-release"), "VERSION_ID=\"" + version + "\"\n");
+        Files.writeString(directory.resolve("releasever"), chosen + "\n");
+        HostFacts facts = facts(system, version, "dnf");
+        EngineInstaller installer = installerFor(system, version, "dnf");
+
+        for (Command command : List.of(
+                installer.prepare(facts, true),
+                installer.listVersions(),
+                installer.download(Optional.empty(), "").orElseThrow(),
+                installer.install(Optional.empty(), ""),
+                installer.upgradeSystem(facts).orElseThrow())) {
+            String line = command.line().replaceAll("/etc/((dnf|yum)/vars/)?", "");
+            assertThat(shell.run(line).exit()).isZero();
+        }
+
+        assertThat(Files.readAllLines(directory.resolve("ran")))
+                .anyMatch(arguments -> arguments.endsWith("-y upgrade"))
+                .allMatch(arguments -> arguments.startsWith("--releasever=latest ") == latest);
     }
 
     @Test
