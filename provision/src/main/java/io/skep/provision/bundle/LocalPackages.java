@@ -36,6 +36,7 @@ record LocalPackages(LocalPrograms programs) {
                 "install",
                 "--download-only",
                 "docker.io",
+                "apparmor",
                 "iptables",
                 "ca-certificates"));
         // Since Debian 13, the CLI is a separate package.

@@ -77,7 +77,7 @@ class BundleBuilderTest {
                 .last()
                 .asString()
                 .startsWith("apt-get -q -y -o Dir::State::status=/dev/null -o Dir::Cache::archives=" + directory)
-                .endsWith("install --download-only docker.io iptables ca-certificates");
+                .endsWith("install --download-only docker.io apparmor iptables ca-certificates");
         assertThat(listFiles()).containsExactly("site.skepbundle");
     }
 

@@ -70,10 +70,11 @@ public final class EngineService {
 
     /** Returns a command like {@link #RELOAD} that triggers the reload with the given shell script. */
     static Command reloadCommand(String triggerScript) {
-        return Command.mutating(
-                "sh", "-c", TimeLimits.scaleScript("since=$(date +%s.%N)\n" + triggerScript + " || exit 1\n" + """
+        // BusyBox's date may print %N as it is, or nothing for it.
+        String start = "now() { date +%s.%N | sed 's/[.][^0-9]*$//'; }\nsince=$(now)\n";
+        return Command.mutating("sh", "-c", TimeLimits.scaleScript(start + triggerScript + " || exit 1\n" + """
                 for try in $(seq 1 50); do
-                  [ -z "$(docker events --since "$since" --until "$(date +%s.%N)" --filter type=daemon --filter event=reload)" ] || exit 0
+                  [ -z "$(docker events --since "$since" --until "$(now)" --filter type=daemon --filter event=reload)" ] || exit 0
                   sleep 0.2
                 done
                 exit 1

@@ -8,13 +8,17 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.fake.FakeHost;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,6 +130,44 @@ class UntidyHostTest {
 
         assertThatThrownBy(() -> configure(LOGS)).hasMessageContaining("enables live-restore");
         assertThat(engine.host.changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            29.1.0 | {"firewall-backend":"nftables"}      | --debug                     | daemon.json selects
+            29.1.0 | {}                                   | --firewall-backend=nftables | the flag --firewall-backend
+            29.1.0 | {"firewall-backend":"nftables"}      | --iptables=false            |
+            29.1.0 | {"firewall-backend":"nftables"}      | --feature swarm-nftables    | daemon.json selects
+            29.6.0 | {"firewall-backend":"nftables"}      | --feature swarm-nftables    |
+            29.6.0 | {"features":{"swarm-nftables":true}} | --firewall-backend nftables |
+            """)
+    void rejects_the_nftables_backend_before_restarting_a_node(
+            String version, String file, String flags, @Nullable String error) throws Exception {
+        FakeHost host = FakeEngineHost.runningVersion(version).inSwarm().host;
+        host.file(EngineFiles.DAEMON_JSON, file);
+        host.stub(HostSetup.COMMAND, 0, UNIT + "variable DOCKER_OPTS=\"" + flags + "\"");
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", host);
+        ConfigureEngine step = new ConfigureEngine(ENGINE, LABELS, Entries.NONE, false);
+
+        if (error == null) {
+            step.run(context);
+            assertThat(host.changes()).contains(EngineService.RELOAD.line());
+        } else {
+            assertThatThrownBy(() -> step.run(context)).hasMessageContaining(error);
+            assertThat(host.changes()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1700000000.%N, 1700000000", "1700000000., 1700000000", "1700000000.25, 1700000000.25"})
+    void a_reload_works_with_a_date_that_has_no_fractions(String printed, String since, @TempDir Path directory)
+            throws Exception {
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("date", "echo '" + printed + "'");
+        shell.stub("docker", "echo \"$3 $5\" | tee asked");
+
+        assertThat(shell.run(EngineService.reloadCommand("true")).exit()).isZero();
+        assertThat(directory.resolve("asked")).hasContent(since + " " + since);
     }
 
     @Test

@@ -25,11 +25,12 @@ final class AptDownloads {
             url=${files#?}
             sample=$(mktemp -d) || exit 1
             trap 'rm -rf "$sample"' EXIT
-            start=$(date +%s%3N)
+            millis() { read -r seconds _ < /proc/uptime; echo "${seconds%.*}${seconds#*.}0"; }
+            start=$(millis)
             timeout 2 /usr/lib/apt/apt-helper -o APT::Sandbox::User=root download-file "${url%%\\'*}" "$sample/file" > /dev/null 2>&1 &
             size() { stat -c %s "$sample/file" 2> /dev/null || echo 0; }
             while kill -0 $! 2> /dev/null && [ "$(size)" -lt 4000000 ]; do sleep 0.05; done
-            echo "mirror $(size) $(($(date +%s%3N) - start))"
+            echo "mirror $(size) $(($(millis) - start))"
             kill $! 2> /dev/null
             wait
             """;

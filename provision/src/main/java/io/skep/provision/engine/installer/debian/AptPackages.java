@@ -34,6 +34,17 @@ record AptPackages(List<String> names, List<String> replaced) {
     /** Matches the dpkg states of a fully or partially installed package. */
     private static final String INSTALLED_STATES = "'^(installed|unpacked|half-|triggers-)'";
 
+    /**
+     * Sets {@code $apparmor} to the package without which the engine turns AppArmor off, if the kernel uses AppArmor.
+     * The engine's packages only recommend it. A set of offline packages may not have it, which doctor then reports.
+     */
+    private static final String FIND_APPARMOR = """
+            apparmor=
+            if [ -d /sys/kernel/security/apparmor ] && ! command -v apparmor_parser > /dev/null; then
+              [ -z "$(apt-cache madison apparmor)" ] || apparmor=apparmor
+            fi
+            """;
+
     private static List<String> concat(List<String> first, String... more) {
         return Stream.concat(first.stream(), Stream.of(more)).toList();
     }
@@ -49,7 +60,8 @@ record AptPackages(List<String> names, List<String> replaced) {
      * @param packageSpecs package names, optionally with versions, such as {@code docker.io=20.10.24}
      */
     Command install(List<String> packageSpecs) {
-        return AptScript.of("""
+        return AptScript.of(FIND_APPARMOR
+                + """
                 held=$(apt-mark showhold)
                 [ -z "$held" ] || apt-mark unhold %1$s > /dev/null 2>&1
                 away=
@@ -64,7 +76,7 @@ record AptPackages(List<String> names, List<String> replaced) {
                   printf '#!/bin/sh\\n# skep, while it installs\\nexit 101\\n' > $policy
                   chmod 755 $policy
                 fi
-                apt install --no-install-recommends --allow-downgrades %3$s $away
+                apt install --no-install-recommends --allow-downgrades %3$s $apparmor $away
                 status=$?
                 if grep -qs '^# skep' $policy; then rm -f $policy; fi
                 [ -z "$away" ] || systemctl unmask docker.service docker.socket containerd.service > /dev/null 2>&1
@@ -78,8 +90,9 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /** Returns a command that downloads packages into apt's cache without releasing holds. */
     static Command download(List<String> packageSpecs) {
-        return AptScript.of("apt install --download-only --allow-downgrades --ignore-hold --allow-change-held-packages "
-                + Command.quoteAll(packageSpecs) + "\n");
+        return AptScript.of(FIND_APPARMOR
+                + "apt install --download-only --allow-downgrades --ignore-hold --allow-change-held-packages "
+                + Command.quoteAll(packageSpecs) + " $apparmor\n");
     }
 
     /**

@@ -40,7 +40,7 @@ public final class AptScript {
      */
     static final String EXIT_IF_INDEXES_RECENT = """
             lists=/var/lib/apt/lists
-            if ls $lists/*Packages* > /dev/null 2>&1 && [ -n "$(find $lists/partial -maxdepth 0 -newermt '1 day ago')" ]; then exit 0; fi
+            if ls $lists/*Packages* > /dev/null 2>&1 && [ -n "$(find $lists/partial -maxdepth 0 -mmin -1440)" ]; then exit 0; fi
             """;
 
     private AptScript() {}

@@ -2,13 +2,18 @@ package io.skep.provision.engine.installer.debian;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.remote.Command;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.LocalShell.Result;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script in a real shell with a stub apt-get. */
 class AptScriptTest {
@@ -65,6 +70,39 @@ class AptScriptTest {
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.output()).isEqualTo("E: Unable to locate package docker.io\n");
         assertThat(directory.resolve("ran")).content().isEqualTo("try\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, docker.io apparmor", "true, false, docker.io", "false, true, docker.io"})
+    void adds_apparmor_if_the_kernel_uses_it_and_a_source_has_it(boolean inKernel, boolean offered, String packages)
+            throws Exception {
+        shell.stub("apt-get", "echo \"$*\" > ran");
+        shell.stub("apt-cache", offered ? "echo 'apparmor | 4.1.0-1'" : "true");
+        shell.stub("apt-mark", "true");
+        shell.stub("dpkg-query", "false");
+        List<String> engine = List.of("docker.io");
+
+        for (Command command : List.of(AptPackages.download(engine), AptPackages.DOCKER.install(engine))) {
+            shell.run(command.line()
+                    .replace("/sys/kernel/security/apparmor", inKernel ? "." : "/nowhere")
+                    .replace("apparmor_parser", "a-missing-parser")
+                    .replace("/usr/sbin/policy-rc.d", "policy"));
+
+            assertThat(directory.resolve("ran")).content().endsWith(" " + packages + "\n");
+        }
+    }
+
+    @Test
+    void times_the_mirror_without_date() throws Exception {
+        shell.stub("date", "echo 1700000000123456789");
+        shell.stub("apt-config", "echo archives=/nowhere/");
+        shell.stub("apt-get", "echo \"'http://mirror.invalid/a.deb' a.deb 9 SHA256:00\"");
+        shell.stub("timeout", "echo 100.25 0 > uptime.new; mv uptime.new uptime");
+        Files.writeString(directory.resolve("uptime"), "99.05 0\n");
+
+        Result result = shell.run(AptDownloads.list(List.of("docker.io")).line().replace("/proc/uptime", "uptime"));
+
+        assertThat(result.output()).endsWith("mirror 0 1200\n");
     }
 
     private Result run(String script) throws IOException, InterruptedException {

@@ -61,7 +61,7 @@ class DebianPackagesTest {
                         "export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=a",
                         "-o APT::Install-Recommends=false",
                         "apt-mark unhold docker.io docker-cli containerd runc",
-                        "apt install --no-install-recommends --allow-downgrades docker.io=20.10.24+dfsg1-1+b3 iptables ca-certificates $away",
+                        "apt install --no-install-recommends --allow-downgrades docker.io=20.10.24+dfsg1-1+b3 iptables ca-certificates $apparmor $away",
                         "for package in docker.io docker-cli containerd runc $held; do",
                         "apt-mark hold $marked",
                         "for package in docker-ce docker-ce-cli containerd.io docker-ce-rootless-extras docker-buildx-plugin");
@@ -82,9 +82,9 @@ class DebianPackagesTest {
         HostFacts facts = facts("debian", "systemd", "apt-get", false);
 
         assertThat(packages.prepare(facts, false).line())
-                .contains("find $lists/partial -maxdepth 0 -newermt", "exit 0", "apt update")
+                .contains("find $lists/partial -maxdepth 0 -mmin -1440", "exit 0", "apt update")
                 .doesNotContain("cloud-init");
-        assertThat(packages.prepare(facts, true).line()).contains("apt update").doesNotContain("-newermt");
+        assertThat(packages.prepare(facts, true).line()).contains("apt update").doesNotContain("-mmin");
     }
 
     @Test

@@ -1,15 +1,15 @@
 package io.skep.provision.engine.installer.rpm;
 
-import io.skep.plans.remote.Command;
-import java.nio.file.Files;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.remote.Command;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.facts.HostFacts;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,7 +153,12 @@ class RpmPackagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"amzn, 2023, '', true", "amzn, 2023, 2023.6.20241031, false", "amzn, 2, '', false", "fedora, 43, '', false"})
+    @CsvSource({
+        "amzn, 2023, '', true",
+        "amzn, 2023, 2023.6.20241031, false",
+        "amzn, 2, '', false",
+        "fedora, 43, '', false"
+    })
     void only_amazon_linux_2023_without_a_chosen_release_takes_the_latest(
             String system, String version, String chosen, boolean latest) throws Exception {
         LocalShell shell = new LocalShell(directory);
