@@ -28,6 +28,13 @@ skep_cache=$skep_installation/cache/$skep_cache.aot
 skep_command=$0
 if [ "$(command -v -- "${0##*/}")" = "$0" ]; then skep_command=${0##*/}; fi
 
+# Java reads file names and variables in the locale's charset, which is ASCII under cron and in many CI images.
+if [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; then
+    case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+    C | POSIX) if [ -n "${LC_ALL:-}" ]; then export LC_ALL=C.UTF-8; else export LC_CTYPE=C.UTF-8; fi ;;
+    esac
+fi
+
 # -Xlog: a stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
 # ArchiveRelocationMode=0 saves rewriting the cache's pages. -Xss is for long dependency chains, and is only reserved.
 set -f

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.build.BuildsBeforeDisruptions;
 import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.build.ImagePlacement;
@@ -73,7 +74,7 @@ public final class SwarmTypes {
      *
      * @param engineChecks returns the steps that verify a node's engine after a reboot
      */
-    public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks) {
+    public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup) {
         return List.of(
                 new SwarmType(RecoveryOperations.stepTypes()),
                 new NodeType(engineChecks),
@@ -83,7 +84,7 @@ public final class SwarmTypes {
                 new ContentType(ContentKind.SECRET),
                 new ContentType(ContentKind.CONFIG),
                 new VolumeType(),
-                new ImageType(),
+                new ImageType(builderSetup),
                 new NodeImagesType(),
                 new ServiceType());
     }

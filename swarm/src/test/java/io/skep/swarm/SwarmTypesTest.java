@@ -15,6 +15,7 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
+import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
 import java.util.List;
@@ -28,7 +29,7 @@ class SwarmTypesTest {
 
     @Test
     void every_step_type_has_a_unique_name_for_saved_plans() {
-        List<String> names = SwarmTypes.resources(_ -> List.of()).stream()
+        List<String> names = SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).stream()
                 .flatMap(type -> type.stepClasses().entrySet().stream())
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
@@ -38,7 +39,7 @@ class SwarmTypesTest {
 
     @Test
     void steps_have_only_components_that_a_plan_can_store() {
-        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE)) {
             for (Class<? extends Step> stepType : type.stepClasses().values()) {
                 for (var component : stepType.getRecordComponents()) {
                     assertThat(component.getType()).isIn(Address.class, Entries.class, String.class, long.class);
@@ -49,7 +50,7 @@ class SwarmTypesTest {
 
     @Test
     void every_attribute_has_a_description() {
-        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE)) {
             assertThat(type.schema().attributes())
                     .extracting(Attribute::meaning)
                     .allMatch(text -> text.endsWith("."));
@@ -58,7 +59,8 @@ class SwarmTypesTest {
 
     @Test
     void service_schema_has_the_expected_defaults_and_blocks() {
-        ResourceType service = SwarmTypes.resources(_ -> List.of()).getLast();
+        ResourceType service =
+                SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).getLast();
         assertThat(service.schema().attributes().stream().map(each -> each.name() + "=" + each.otherwise()))
                 .contains(
                         "image=Nothing[]",

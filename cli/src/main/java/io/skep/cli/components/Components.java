@@ -28,6 +28,7 @@ import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.HooksBeforeUse;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.CheckContainerStart;
+import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
@@ -64,7 +65,7 @@ public record Components(
         types.add(new HookType());
         types.add(new HostType(NodeIdentity::isStoredNode));
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
+        types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node)), InstallBuildx::before));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
 

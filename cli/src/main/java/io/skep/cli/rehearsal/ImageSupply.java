@@ -2,6 +2,7 @@ package io.skep.cli.rehearsal;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -116,18 +117,30 @@ final class ImageSupply {
         List<EngineLocation> locations = new ArrayList<>();
         real.outputs("node").keySet().forEach(node -> locations.add(EngineLocation.of(node)));
         locations.add(EngineLocation.LOCAL);
+        List<String> incomplete = new ArrayList<>();
         for (EngineLocation location : locations) {
             Optional<EngineReader> engine = engine(location, service);
             Optional<ObjectNode> found =
                     engine.isEmpty() ? Optional.empty() : engine.get().find(image.inspectPath());
             if (found.isPresent() && runsHere(found.get(), service)) {
-                if (location.equals(EngineLocation.LOCAL)) {
+                real.progress("Copying " + image.withoutDigest().text() + " from " + location.label());
+                Optional<String> name =
+                        download(engine.orElseThrow(), found.get().path("Id").asString(""), image);
+                if (name.isEmpty()) {
+                    incomplete.add(location.label());
+                    continue;
+                } else if (location.equals(EngineLocation.LOCAL)) {
                     differences.add(
                             service, "An image comes from the local engine. The real nodes may be unable to pull it.");
                 }
-                real.progress("Copying " + image.withoutDigest().text() + " from " + location.label());
-                return download(engine.orElseThrow(), found.get().path("Id").asString(""), image);
+                return name.get();
             }
+        }
+        if (image.isBuilt() && !incomplete.isEmpty()) {
+            throw new UserError(
+                    "Cannot rehearse with " + image.text() + ": the containerd store on "
+                            + String.join(", ", incomplete) + " runs it, but is missing a layer that an export needs.",
+                    NextStep.skep("rehearse", "-simulated"));
         }
         differences.add(
                 service,
@@ -144,7 +157,8 @@ final class ImageSupply {
                                 + image.path("Architecture").asString("")));
     }
 
-    private String download(EngineReader engine, String id, ImageName image)
+    /** Returns the image's name in the copy, or empty if the engine exports the image without its content. */
+    private Optional<String> download(EngineReader engine, String id, ImageName image)
             throws IOException, RemoteException, InterruptedException {
         // An engine does not know the registry's digest of a loaded image, so a tag takes its place.
         String name = image.hasDigest()
@@ -158,8 +172,14 @@ final class ImageSupply {
         }
         ImageArchive.copyWithTag(saved, archive, ImageTag.normalize(name));
         Files.delete(saved);
+        List<ImageArchive.Image> images = ImageArchive.read(archive).images();
+        if (images.isEmpty()
+                || !ImageArchive.readContents(archive)
+                        .containsKey(images.getFirst().id())) {
+            return Optional.empty();
+        }
         archives.add(archive.toString());
-        return image.hasDigest() ? name : image.text();
+        return Optional.of(image.hasDigest() ? name : image.text());
     }
 
     private Optional<EngineReader> engine(EngineLocation location, Address service) throws InterruptedException {

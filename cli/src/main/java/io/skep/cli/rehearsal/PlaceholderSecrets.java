@@ -7,6 +7,8 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageSchema;
+import io.skep.swarm.build.ImageType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +47,11 @@ final class PlaceholderSecrets {
         }
         Resource configured = change.topology().resources().getOrDefault(address, resource);
         Resource result = resource.withSpec((Entries) replace(spec, configured.spec()));
+        // A build needs its real secrets. It runs on this machine, and the image does not keep them.
+        Value buildSecrets = address.kind().equals(ImageType.KIND) ? spec.get(ImageSchema.SECRETS) : Value.NOTHING;
+        if (!(buildSecrets instanceof Value.Nothing)) {
+            result = result.withSpec(result.spec().with(ImageSchema.SECRETS, change.resolve(buildSecrets)));
+        }
         if (!result.equals(resource)) {
             differences.add(address, "Secrets and sensitive values are placeholders.");
         }

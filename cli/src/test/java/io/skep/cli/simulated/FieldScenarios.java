@@ -8,6 +8,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.swarm.SwarmTypes;
+import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.node.NodeType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -256,7 +257,7 @@ public abstract class FieldScenarios {
     }
 
     private static Schema schema(String kind) {
-        return SwarmTypes.resources(_ -> List.of()).stream()
+        return SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).stream()
                 .filter(each -> each.kind().equals(kind))
                 .findFirst()
                 .orElseThrow()

@@ -8,6 +8,7 @@ import io.skep.plans.fake.FakePace;
 import io.skep.plans.schema.Schema;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.swarm.SwarmTypes;
+import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.legacy.LegacySchema;
 import io.skep.swarm.node.NodeType;
@@ -108,7 +109,8 @@ class FieldScenariosTest extends FieldScenarios {
 
     @Test
     void every_kind_in_a_swarm_has_its_scenarios() {
-        assertThat(SwarmTypes.resources(_ -> List.of()).stream().map(ResourceType::kind))
+        assertThat(SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).stream()
+                        .map(ResourceType::kind))
                 .containsExactlyInAnyOrder(
                         "swarm",
                         "node",
@@ -151,7 +153,7 @@ class FieldScenariosTest extends FieldScenarios {
 
     /** Leaves out {@code node_images}, which has no block: skep derives it from the images and the nodes. */
     private static List<ResourceType> configurableTypes() {
-        return SwarmTypes.resources(_ -> List.of()).stream()
+        return SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).stream()
                 .filter(type -> !type.kind().equals("node_images"))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.skep.provision.archive;
 
+import io.skep.plans.image.ImageContent;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -8,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -57,6 +60,18 @@ public record ImageArchive(List<Image> images) {
         }
     }
 
+    /** Reads the content of each image in an archive, by the image's ID. */
+    public static Map<String, ImageContent> readContents(Path file) throws IOException {
+        Map<String, ImageContent> contents = new HashMap<>();
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(openStream(file))) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                String id = "sha256:" + parseDigest(entry.getName());
+                ImageContent.ofEntry(entry.getSize(), tar).ifPresent(content -> contents.put(id, content));
+            }
+        }
+        return contents;
+    }
+
     /** Writes a valid archive that contains no images, for use as a placeholder. */
     public static void writeEmpty(Path file) throws IOException {
         byte[] emptyManifest = "[]".getBytes(StandardCharsets.UTF_8);
@@ -85,8 +100,10 @@ public record ImageArchive(List<Image> images) {
                     manifest.forEach(
                             image -> ((ObjectNode) image).putArray("RepoTags").add(tag));
                     byte[] bytes = JSON.writeValueAsBytes(manifest);
-                    entry.setSize(bytes.length);
-                    out.putArchiveEntry(entry);
+                    // The input finds its next header by the size of its own entry, which must therefore stay as it is.
+                    TarArchiveEntry changed = new TarArchiveEntry(entry.getName());
+                    changed.setSize(bytes.length);
+                    out.putArchiveEntry(changed);
                     out.write(bytes);
                     out.closeArchiveEntry();
                 } else if (!Set.of("index.json", "oci-layout", "repositories").contains(entry.getName())) {

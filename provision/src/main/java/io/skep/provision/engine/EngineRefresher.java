@@ -207,7 +207,9 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
         PresentImages images = PresentImages.read(host, status);
         List<String> present = new ArrayList<>();
         for (String archive : requestedArchives) {
-            if (LocalFile.exists(context.directory(), archive) ? isLoaded(images, archive) : stored.contains(archive)) {
+            if (LocalFile.exists(context.directory(), archive)
+                    ? isLoaded(host, images, archive)
+                    : stored.contains(archive)) {
                 present.add(archive);
             }
         }
@@ -268,9 +270,10 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      * Returns whether all images of the archive are present. An invalid archive counts as not loaded, so that the step
      * that loads it reports the error.
      */
-    private boolean isLoaded(PresentImages images, String archive) {
+    private boolean isLoaded(ReadOnlyConnection host, PresentImages images, String archive)
+            throws RemoteException, InterruptedException {
         try (LocalFile file = LocalFile.open(context.directory(), archive)) {
-            return images.containsAll(file.images());
+            return images.containsAll(host, file);
         } catch (IOException e) {
             return false;
         }

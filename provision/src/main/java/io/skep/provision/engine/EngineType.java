@@ -29,6 +29,7 @@ import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.PreloadImages;
@@ -260,27 +261,18 @@ public final class EngineType implements ResourceType {
 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
-        return Map.of(
-                "InstallEngine",
-                InstallEngine.class,
-                "ConfigureEngine",
-                ConfigureEngine.class,
-                "ConfigureDrainedEngine",
-                ConfigureDrainedEngine.class,
-                "CheckContainerStart",
-                CheckContainerStart.class,
-                "PreloadImages",
-                PreloadImages.class,
-                "PatchSystem",
-                PatchSystem.class,
-                "UninstallEngine",
-                UninstallEngine.class,
-                "AdmitUsers",
-                UpdateDockerGroup.class,
-                "ChangeEngineUser",
-                ChangeEngineUser.class,
-                "UnconfigureEngine",
-                UnconfigureEngine.class);
+        return Map.ofEntries(
+                Map.entry("InstallEngine", InstallEngine.class),
+                Map.entry("ConfigureEngine", ConfigureEngine.class),
+                Map.entry("ConfigureDrainedEngine", ConfigureDrainedEngine.class),
+                Map.entry("CheckContainerStart", CheckContainerStart.class),
+                Map.entry("PreloadImages", PreloadImages.class),
+                Map.entry("PatchSystem", PatchSystem.class),
+                Map.entry("UninstallEngine", UninstallEngine.class),
+                Map.entry("AdmitUsers", UpdateDockerGroup.class),
+                Map.entry("ChangeEngineUser", ChangeEngineUser.class),
+                Map.entry("UnconfigureEngine", UnconfigureEngine.class),
+                Map.entry("InstallBuildx", InstallBuildx.class));
     }
 
     /** Returns whether an update installs different software on the engine's host. */

@@ -65,6 +65,31 @@ class ImageArchiveTest {
                 .hasMessageContaining("notes.txt is not an image archive");
     }
 
+    @Test
+    void a_copy_with_another_tag_keeps_the_files_that_follow_the_manifest() throws IOException {
+        Path file = directory.resolve("saved.tar");
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(file))) {
+            for (String name : List.of("manifest.json", "oci-layout", "blobs/sha256/cd34")) {
+                byte[] content = (name.equals("manifest.json")
+                                ? "[{\"Config\":\"blobs/sha256/cd34\"}]"
+                                : "{\"rootfs\":{}}")
+                        .getBytes(StandardCharsets.UTF_8);
+                TarArchiveEntry entry = new TarArchiveEntry(name);
+                entry.setSize(content.length);
+                tar.putArchiveEntry(entry);
+                tar.write(content);
+                tar.closeArchiveEntry();
+            }
+        }
+        Path copy = directory.resolve("copy.tar");
+
+        ImageArchive.copyWithTag(file, copy, "web:1");
+
+        assertThat(ImageArchive.read(copy).images())
+                .containsExactly(new ImageArchive.Image(List.of("web:1"), "sha256:cd34"));
+        assertThat(ImageArchive.readContents(copy)).containsOnlyKeys("sha256:cd34");
+    }
+
     private static void writeArchive(OutputStream out, String name, String text) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {

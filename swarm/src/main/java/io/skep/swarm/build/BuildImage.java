@@ -75,7 +75,9 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                                 new Value.Secret(revealed.get(ImageSchema.ARGS), new Value.Source("", Entries.NONE)))
                         : revealed);
         BuildContext files = image.files(context.directory());
-        if (!image.text(ImageSchema.CONTEXT_DIGEST).equals(Optional.of(ImageSpec.shortDigest(files)))) {
+        String digest = ImageSpec.shortDigest(files);
+        if (!List.of(digest, ImageSpec.withBuildKit(digest))
+                .contains(image.text(ImageSchema.CONTEXT_DIGEST).orElse(""))) {
             throw new UserError(
                     "the files in " + files.root() + " changed after the plan was created",
                     NextStep.manual(
@@ -109,8 +111,14 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
         if (search.source().isEmpty()) {
             EngineApi engine = image.builder().api(context);
             loadBases(context, image, archives, engine);
-            command(image, args, name, files).run(context, image.builder());
-            new ImagePruner(context, engine).prune(name.repository(), ImagePruner.retained(context, built));
+            DockerBuild.Outcome outcome = command(image, args, name, files).run(context, image.builder());
+            if (outcome.failure().isEmpty()) {
+                new ImagePruner(context, engine).prune(name.repository(), ImagePruner.retained(context, built));
+            }
+            new BuildCache(context, engine).trim(image, name, outcome);
+            if (outcome.failure().isPresent()) {
+                throw outcome.failure().get();
+            }
             search = ImageSearch.run(context, name, built);
         }
         if (before.name().isPresent()
@@ -126,7 +134,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
     /** Loads the archives, and the topology's other images that the arguments name, as in {@code FROM $BASE}. */
     private static void loadBases(
             ApplyContext context, ImageSpec image, List<PreloadArchive> archives, EngineApi engine)
-            throws RemoteException, InterruptedException {
+            throws IOException, RemoteException, InterruptedException {
         for (PreloadArchive archive : archives) {
             if (!archive.isLoaded(engine)) {
                 context.progress("loading " + archive.file().getFileName());
@@ -145,7 +153,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
         }
     }
 
-    private DockerBuild command(ImageSpec image, Value args, ImageName name, BuildContext files) {
+    private DockerBuild command(ImageSpec image, Value args, ImageName name, BuildContext files) throws IOException {
         List<String> flags = new ArrayList<>();
         image.text(ImageSchema.TARGET).ifPresent(target -> flags.add("--target=" + target));
         image.text(ImageSchema.PLATFORM).ifPresent(platform -> flags.add("--platform=" + platform));
@@ -160,6 +168,12 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                 flags.add("--build-arg=" + key + "=" + value);
             }
         });
-        return new DockerBuild(name, files, flags, secretArgs);
+        return new DockerBuild(
+                name,
+                files,
+                flags,
+                secretArgs,
+                Values.textMapOf(image.values(), ImageSchema.SECRETS),
+                image.buildKitFeature(files));
     }
 }

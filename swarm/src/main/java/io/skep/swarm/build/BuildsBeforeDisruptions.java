@@ -46,7 +46,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                                         + ", which this plan replaces along with other nodes that need the image to rejoin.")
                         .withHint("Apply the change to the image and the replacement of the hosts separately."));
             } else {
-                graph.steps(replaced.get()).forEach(step -> graph.orderAllAfter(List.of(node), step));
+                graph.steps(replaced.get()).forEach(step -> graph.orderAllAfter(graph.steps(build.address()), step));
             }
             graph.orderAllAfter(
                     graph.steps().stream()

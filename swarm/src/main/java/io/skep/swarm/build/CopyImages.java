@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.build.transfer.ImageSource;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
@@ -55,7 +56,8 @@ record CopyImages(Address address, Entries spec) implements Step {
                     ? ImagePruner.retained(context, image)
                     : new ImagePruner.Retained(Set.of(current), false);
             for (ImageName name : retained.names()) {
-                if (!present.contains(name)) {
+                if (!present.contains(name)
+                        || (name.equals(current) && !ImageSource.isUsable(engine, name, image.platform()))) {
                     ImageSearch search = ImageSearch.run(context, name, image);
                     if (name.equals(current) || search.source().isPresent()) {
                         search.require(name).copyTo(context, engine);

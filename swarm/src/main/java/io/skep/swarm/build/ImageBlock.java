@@ -10,12 +10,16 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The {@code image "name" { context = "./app" }} block. */
 public final class ImageBlock implements BlockType {
+    /** Linux allows an environment variable 128 KiB. */
+    private static final int MAX_SECRET_SIZE = 100_000;
+
     @Override
     public String name() {
         return ImageType.KIND;
@@ -65,10 +69,34 @@ public final class ImageBlock implements BlockType {
                         "a sensitive argument is passed in the environment, so its name may have only letters, digits and underscores.");
             }
         }
+        validateSecrets(block);
         SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
         new ImageSpec(body).buildHost().ifPresent(host -> dependencies.add(host.as("engine")));
         return List.of(
                 new Resource(block.address(), body, dependencies, block.range().toString()));
+    }
+
+    private static void validateSecrets(EvaluatedBlock block) {
+        for (String id : new ImageSpec(block.body()).keys(ImageSchema.SECRETS)) {
+            Value value = OpaqueValues.entry(block.body().get(ImageSchema.SECRETS), id);
+            if (!id.matches("[\\w.-]+")) {
+                secretError(block, "an ID may have only letters, digits, dots, hyphens and underscores.");
+            } else if (value instanceof Value.Text) {
+                secretError(
+                        block,
+                        "\"" + id + "\" would appear in plain text in every plan and state. "
+                                + "Set it from a sensitive variable, or use sensitive(file(\"...\")).");
+            } else if (Values.revealed(value) instanceof Value.Text(String text)
+                    && (text.contains("\0") || text.getBytes(StandardCharsets.UTF_8).length > MAX_SECRET_SIZE)) {
+                secretError(
+                        block,
+                        "a secret is passed in the environment, so it must be text of at most 100 kB without NUL characters.");
+            }
+        }
+    }
+
+    private static void secretError(EvaluatedBlock block, String detail) {
+        error(block, ImageSchema.SECRETS, "Invalid build secret", detail);
     }
 
     /** Returns whether Docker would treat a context as a URL or a Git repository. */

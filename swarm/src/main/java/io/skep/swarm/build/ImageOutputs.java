@@ -41,6 +41,10 @@ record ImageOutputs(Entries values) {
         return Values.textOf(values, PRELOAD_DIGEST).orElse("");
     }
 
+    String contextDigest() {
+        return Values.textOf(values, ImageSchema.CONTEXT_DIGEST).orElse("");
+    }
+
     long revision() {
         return Values.longOf(values, REVISION).orElse(0L);
     }

@@ -68,6 +68,12 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
         }
     }
 
+    /** Removes every build of a repository, and the stages that it was built from. */
+    void removeRepository(String repository) throws RemoteException, InterruptedException {
+        removeAll(repository + ":");
+        removeAll(repository + BuildCache.STAGES + ":");
+    }
+
     /** Removes every build whose name starts with the prefix, once the tasks that are shutting down have stopped. */
     void removeAll(String prefix) throws RemoteException, InterruptedException {
         EngineImages images = new EngineImages(engine);

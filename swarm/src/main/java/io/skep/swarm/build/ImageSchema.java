@@ -12,11 +12,13 @@ public final class ImageSchema {
     public static final String CONTEXT = "context";
     public static final String DOCKERFILE = "dockerfile";
     public static final String ARGS = "args";
+    public static final String SECRETS = "secrets";
     public static final String TARGET = "target";
     public static final String PLATFORM = "platform";
     public static final String BUILD_HOST = "build_host";
     public static final String PRELOAD = "preload";
     public static final String SIMULATED = "simulated";
+    static final String CACHE_LIMIT = "cache_limit";
     static final String CONTEXT_DIGEST = "context_digest";
     static final String REPOSITORY = "repository";
 
@@ -26,6 +28,10 @@ public final class ImageSchema {
             Attribute.defaulted(
                     DOCKERFILE, new Type.Text(), Values.text("Dockerfile"), "The Dockerfile, relative to the context."),
             Attribute.defaulted(ARGS, new Type.MapOf(new Type.Text(), false), Entries.NONE, "Build arguments."),
+            Attribute.optional(
+                    SECRETS,
+                    new Type.MapOf(new Type.Text(), false),
+                    "Sensitive values that `RUN --mount=type=secret,id=KEY` can read, and that the image does not keep."),
             Attribute.optional(TARGET, new Type.Text(), "The stage to build. Default: the last one."),
             Attribute.optional(
                     PLATFORM,
@@ -35,6 +41,10 @@ public final class ImageSchema {
                     BUILD_HOST,
                     new Type.Reference("host"),
                     "The host whose engine builds the image. Default: the local engine."),
+            Attribute.optional(
+                    CACHE_LIMIT,
+                    new Type.Size(),
+                    "The size to which BuildKit's cache on the `build_host` is pruned after a build. Default: `5g`."),
             Attribute.optional(
                     PRELOAD,
                     new Type.ListOf(new Type.Text(), true),

@@ -23,24 +23,20 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
     static ImageSearch run(ReadContext context, ImageName image, ImageOutputs built) throws InterruptedException {
         if (built.builder().equals(EngineLocation.SIMULATED)) {
             return new ImageSearch(
-                    Optional.of(new ImageSource(built.builder(), image, built.platform())), List.of(), true);
+                    Optional.of(new ImageSource(List.of(built.builder()), image, built.platform())), List.of(), true);
         }
         List<EngineLocation> nodes = NodeImagesType.locations(context);
+        List<EngineLocation> locations = locations(context, built);
         List<String> failures = new ArrayList<>();
         boolean askedAllNodes = true;
-        for (EngineLocation location : Stream.concat(Stream.of(built.builder()), nodes.stream())
-                .distinct()
-                .toList()) {
-            if (location.host()
-                    .filter(host -> context.outputs(host).entries().isEmpty())
-                    .isPresent()) {
-                continue; // the host no longer exists
-            }
+        for (int index = 0; index < locations.size(); index++) {
+            EngineLocation location = locations.get(index);
             try {
                 Optional<Platform> platform = new EngineImages(location.reader(context)).platformOf(image);
                 if (platform.isPresent()) {
-                    return new ImageSearch(
-                            Optional.of(new ImageSource(location, image, platform.get())), failures, true);
+                    ImageSource source =
+                            new ImageSource(locations.subList(index, locations.size()), image, platform.get());
+                    return new ImageSearch(Optional.of(source), failures, true);
                 }
             } catch (RemoteException e) {
                 failures.add(ErrorText.of(e));
@@ -48,6 +44,18 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
             }
         }
         return new ImageSearch(Optional.empty(), failures, askedAllNodes);
+    }
+
+    /** Returns the real engines that may have a build: its builder, and then the nodes whose hosts still exist. */
+    static List<EngineLocation> locations(ReadContext context, ImageOutputs built) {
+        return built.builder().equals(EngineLocation.SIMULATED)
+                ? List.of()
+                : Stream.concat(Stream.of(built.builder()), NodeImagesType.locations(context).stream())
+                        .distinct()
+                        .filter(location -> location.host()
+                                .filter(host -> context.outputs(host).entries().isEmpty())
+                                .isEmpty())
+                        .toList();
     }
 
     /** Returns the source, or fails with the reason that there is none. */

@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.context.BuildContext;
+import io.skep.swarm.build.context.FileNames;
 import io.skep.swarm.build.context.PreloadArchive;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ObjectNames;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
@@ -69,7 +71,7 @@ record ImageSpec(Entries values) {
 
     BuildContext files(Path directory) throws IOException {
         return BuildContext.read(
-                directory.resolve(text(ImageSchema.CONTEXT).orElseThrow()),
+                FileNames.resolve(directory, text(ImageSchema.CONTEXT).orElseThrow()),
                 text(ImageSchema.DOCKERFILE).orElseThrow());
     }
 
@@ -78,10 +80,33 @@ record ImageSpec(Entries values) {
         return files.digest().substring(0, 2 * TAG_LENGTH);
     }
 
+    /**
+     * Returns the digest of a context that needs BuildKit. Earlier releases let the legacy builder build it, and an image
+     * of theirs must not pass for this build.
+     */
+    static String withBuildKit(String digest) {
+        return Sha256.hex(("buildkit " + digest).getBytes(StandardCharsets.UTF_8))
+                .substring(0, digest.length());
+    }
+
+    /** Describes what makes BuildKit necessary, if anything does. */
+    Optional<String> buildKitFeature(BuildContext files) throws IOException {
+        return files.buildKitFeature(keys(ImageSchema.ARGS))
+                .or(() -> Optional.of("build secrets")
+                        .filter(_ -> !keys(ImageSchema.SECRETS).isEmpty()));
+    }
+
+    /** Returns the keys of a map, even if it is sensitive as a whole. */
+    Set<String> keys(String attribute) {
+        return Values.revealed(values.get(attribute)) instanceof Entries map
+                ? map.entries().keySet()
+                : Set.of();
+    }
+
     List<PreloadArchive> archives(Path directory) throws IOException {
         List<PreloadArchive> archives = new ArrayList<>();
         for (String path : preload()) {
-            archives.add(PreloadArchive.read(directory.resolve(path)));
+            archives.add(PreloadArchive.read(FileNames.resolve(directory, path)));
         }
         return archives;
     }
@@ -94,13 +119,15 @@ record ImageSpec(Entries values) {
 
     /**
      * Returns the image's name, or empty while an input is unknown. Sensitive arguments enter through a salted digest,
-     * so that the name does not help to guess them. Changing what is hashed rebuilds every user's images.
+     * so that the name does not help to guess them. Of build secrets, only the IDs enter. Changing what is hashed rebuilds every user's images.
      *
      * @param revision how often the user has forced a rebuild
      */
     Optional<ImageName> name(String preloadDigest, long revision, SecretDigest digests) {
         Value args = values.get(ImageSchema.ARGS);
-        if (OpaqueValues.containsUnknown(args) || OpaqueValues.containsUnknown(values.get(ImageSchema.TARGET))) {
+        if (OpaqueValues.containsUnknown(args)
+                || OpaqueValues.isUnknown(Values.revealed(values.get(ImageSchema.SECRETS)))
+                || OpaqueValues.containsUnknown(values.get(ImageSchema.TARGET))) {
             return Optional.empty();
         }
         ArrayNode inputs = EngineJson.array().add(preloadDigest).add(revision);
@@ -113,6 +140,7 @@ record ImageSpec(Entries values) {
         } else {
             Values.textMapOf(values, ImageSchema.ARGS).forEach(inputs.addObject()::put);
         }
+        keys(ImageSchema.SECRETS).forEach(inputs::add);
         String tag = Sha256.hex(EngineJson.write(inputs).getBytes(StandardCharsets.UTF_8))
                 .substring(0, TAG_LENGTH);
         return text(ImageSchema.REPOSITORY).map(repository -> new ImageName(repository + ":" + tag));

@@ -19,6 +19,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.context.FileNames;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
@@ -26,11 +27,13 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The {@code image} resource type: an image that skep builds from source. Its tag is a digest of the build's inputs, so
@@ -38,6 +41,13 @@ import java.util.TreeSet;
  */
 public final class ImageType implements ResourceType {
     public static final String KIND = "image";
+
+    private final BuilderSetup builderSetup;
+
+    /** Creates the type. */
+    public ImageType(BuilderSetup builderSetup) {
+        this.builderSetup = builderSetup;
+    }
 
     /** Returns the image that a service's spec names through an expression such as {@code image.app.name}. */
     static List<Address> referencedBy(Entries service) {
@@ -121,13 +131,17 @@ public final class ImageType implements ResourceType {
                 .orElseGet(() -> ImageSpec.repository(context.ownership(), desired.address()));
         Entries pinned = Entries.NONE.with(ImageSchema.REPOSITORY, Values.text(repository));
         try {
-            String digest = ImageSpec.shortDigest(new ImageSpec(desired.spec()).files(context.directory()));
-            pinned = pinned.with(ImageSchema.CONTEXT_DIGEST, Values.text(digest));
+            PinnedContext source = PinnedContext.read(
+                    context, new ImageSpec(desired.spec()), new ImageOutputs(target.outputs()), subject);
+            pinned = pinned.with(ImageSchema.CONTEXT_DIGEST, Values.text(source.digest()));
             ImageSpec spec = new ImageSpec(desired.spec().overlaidWith(pinned));
             expectedPlatform(context, spec, built)
                     .ifPresent(
                             platform -> PlannedPlatforms.of(context).byImage().put(desired.address(), platform));
-            return new PinnedSpec(pinned, missingArchives(context, desired, subject));
+            return new PinnedSpec(
+                    pinned,
+                    Stream.concat(source.warnings().stream(), missingArchives(context, desired, subject).stream())
+                            .toList());
         } catch (IOException e) {
             Diagnostic error = Diagnostic.error("Cannot read the build context", subject + ": " + e.getMessage() + ".")
                     .withHint(
@@ -149,7 +163,7 @@ public final class ImageType implements ResourceType {
         }
         return new ImageSpec(image.spec())
                 .preload().stream()
-                        .map(context.directory()::resolve)
+                        .map(file -> FileNames.resolve(context.directory(), file))
                         .filter(file -> !Files.isRegularFile(file))
                         .map(
                                 file -> Diagnostic.warning(
@@ -181,6 +195,16 @@ public final class ImageType implements ResourceType {
         return context.observed(host.get()) instanceof Observed.Present
                 ? Optional.of(NodeImagesType.platformOf(context, host.get()))
                 : Optional.empty();
+    }
+
+    /** The image does not depend on a secret's value, so a token that differs in each run is no change. */
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return differences.stream()
+                .filter(difference -> !difference.path().startsWith(ImageSchema.SECRETS + "[")
+                        || difference.before() instanceof Value.Nothing
+                        || difference.after() instanceof Value.Nothing)
+                .toList();
     }
 
     /** The name is known in the plan, unless an argument is unknown or an archive has yet to be read. */
@@ -261,9 +285,16 @@ public final class ImageType implements ResourceType {
         return delete.isDeposed() ? List.of() : List.of(new RemoveImage(delete.address(), delete.before()));
     }
 
-    private static List<Step> buildSteps(Address address, Entries spec, PlanContext context) {
+    private List<Step> buildSteps(Address address, Entries spec, PlanContext context) {
         ImageOutputs built = ImageOutputs.of(context.observed(address));
-        return List.of(new BuildImage(address, spec, built.values(), built.revisionAfter(context.change(address))));
+        List<Step> steps = new ArrayList<>();
+        new ImageSpec(spec)
+                .builder()
+                .host()
+                .ifPresent(host -> steps.addAll(builderSetup.steps(
+                        address, host, context.spec(host.as("engine")).orElse(Entries.NONE))));
+        steps.add(new BuildImage(address, spec, built.values(), built.revisionAfter(context.change(address))));
+        return steps;
     }
 
     @Override

@@ -28,7 +28,7 @@ record RemoveImage(Address address, Entries spec) implements Step {
         String repository = image.text(ImageSchema.REPOSITORY).orElseThrow();
         for (Address node : context.outputs(NodeImagesType.KIND).keySet()) {
             if (!context.isBeingRemoved(node)) {
-                new ImagePruner(context, HostEngines.api(context, node)).removeAll(repository + ":");
+                new ImagePruner(context, HostEngines.api(context, node)).removeRepository(repository);
             }
         }
         EngineLocation builder = image.builder();
@@ -37,7 +37,7 @@ record RemoveImage(Address address, Entries spec) implements Step {
         } else if (builder.host()
                 .filter(host -> context.observed(host.as("engine")) instanceof Observed.Present)
                 .isPresent()) {
-            new ImagePruner(context, builder.api(context)).removeAll(repository + ":");
+            new ImagePruner(context, builder.api(context)).removeRepository(repository);
         }
         return Entries.NONE;
     }
@@ -45,7 +45,7 @@ record RemoveImage(Address address, Entries spec) implements Step {
     /** Only warns of a failure, because a cluster can be managed from a machine that has no engine. */
     static void removeLocalCopies(ApplyContext context, String repository) throws InterruptedException {
         try {
-            new ImagePruner(context, EngineLocation.LOCAL.api(context)).removeAll(repository + ":");
+            new ImagePruner(context, EngineLocation.LOCAL.api(context)).removeRepository(repository);
         } catch (RemoteException e) {
             context.progress("warning: local copies of " + repository + " are not removed: " + ErrorText.of(e));
         }

@@ -62,8 +62,10 @@ public final class EngineApi extends EngineReader {
         follow(request, timeout, line -> {
             String error =
                     line.path("error").asString(line.at("/errorDetail/message").asString(""));
-            if (!error.isEmpty()) {
-                errors.add(error);
+            // Since Engine 27, the containerd store reports this failure as ordinary output.
+            String output = line.path("stream").asString("").strip();
+            if (!error.isEmpty() || output.startsWith("Error unpacking image")) {
+                errors.add(error.isEmpty() ? output : error);
             }
             return true;
         });

@@ -123,10 +123,22 @@ public class EngineReader {
     /** Writes a response of any size, such as a saved image, to a stream. */
     public void download(ApiPath path, Duration timeout, OutputStream out)
             throws RemoteException, InterruptedException {
+        download(path, timeout, (BodyReader<Long>) body -> body.transferTo(out));
+    }
+
+    /** Reads as much of a response as it needs. */
+    @FunctionalInterface
+    public interface BodyReader<T> {
+        T read(InputStream body) throws IOException;
+    }
+
+    /** Passes the response at a path to a reader, and drops the part that it leaves unread. */
+    public <T> T download(ApiPath path, Duration timeout, BodyReader<T> reader)
+            throws RemoteException, InterruptedException {
         ApiRequest request = new ApiRequest("GET", withVersionPrefix(path), "");
-        exchange.stream(request, timeout, (head, body) -> {
+        return exchange.stream(request, timeout, (head, body) -> {
             checkStatus(request, head, body);
-            return body.transferTo(out);
+            return reader.read(body);
         });
     }
 

@@ -81,6 +81,11 @@ public record ImageName(String text) {
         return ApiPath.to("/images", (text + "/json").split("/", -1));
     }
 
+    /** Returns the Engine API path that exports the image as an archive. */
+    public ApiPath exportPath() {
+        return ApiPath.to("/images", (text + "/get").split("/", -1));
+    }
+
     /** Returns the Engine API path that removes the image even if the containers of ended tasks refer to it. */
     public ApiPath removalPath() {
         return ApiPath.to("/images", text.split("/", -1)).with("force", "true");

@@ -190,12 +190,12 @@ public final class NodeType implements ResourceType {
 
     /**
      * Returns the difference that forces an update of the node when its engine has an {@link EngineOutage}. With
-     * autolock enabled, any engine change forces an update of a manager, because the change may lock the manager.
+     * autolock enabled, so does any change that may restart a manager's engine, because that locks the manager.
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
-        boolean engineChanged = dependency.address().kind().equals(EngineOutage.ENGINE)
-                && (dependency instanceof Change.Update || dependency instanceof Change.Replace);
+        boolean engineChanged =
+                dependency.address().kind().equals(EngineOutage.ENGINE) && EngineOutage.mayRestart(dependency);
         Optional<String> outage = EngineOutage.describe(dependency);
         if (outage.isEmpty() && !(engineChanged && NodeDocument.mayBeLocked(desired))) {
             return List.of();

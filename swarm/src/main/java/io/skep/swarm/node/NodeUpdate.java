@@ -86,6 +86,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
      */
     private boolean reloadsWithAutolock(Change dependency) {
         return EngineOutage.updatesRunningEngine(dependency)
+                && EngineOutage.mayRestart(dependency)
                 && !EngineOutage.isPlanned(context, change.address())
                 && (Autolock.isEnabled(context) || NodeDocument.mayBeLocked(change.after()));
     }

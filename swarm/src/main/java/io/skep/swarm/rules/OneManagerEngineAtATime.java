@@ -14,6 +14,7 @@ import io.skep.swarm.node.drain.SnapshotServices;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,13 +244,6 @@ public final class OneManagerEngineAtATime implements OrderRule {
         return !(context.change(resource.as("node")) instanceof Change.Replace)
                 && (resource.kind().equals("host")
                         ? Ordering.reboots(graph, context, resource)
-                        : mayRestart(context.change(resource)));
-    }
-
-    private static boolean mayRestart(Change engine) {
-        return switch (engine) {
-            case Change.Update _, Change.Replace _ -> true;
-            case Change.Create _, Change.Delete _, Change.Forget _, Change.NoOp _ -> false;
-        };
+                        : EngineOutage.mayRestart(context.change(resource)));
     }
 }

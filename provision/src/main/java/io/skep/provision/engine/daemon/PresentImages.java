@@ -1,28 +1,39 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.archive.ImageArchive;
+import io.skep.provision.bundle.ImageTag;
+import io.skep.provision.bundle.LocalFile;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The images that an engine has.
  *
  * @param ids the image IDs
  * @param tags the image ID of each tag
- * @param usesContainerdStore whether the engine uses containerd's image store, whose IDs differ from those in an archive, so that
- *     only tags can be compared
+ * @param usesContainerdStore whether the engine uses containerd's image store, whose IDs differ from those in an archive
  */
 public record PresentImages(Set<String> ids, Map<String, String> tags, boolean usesContainerdStore) {
 
     public static final Command COMMAND =
             Command.readOnly("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
+
+    /** What the IDs in archives stand for. An ID is a digest, so a large archive is read once for all hosts. */
+    private static final Map<String, Map<String, ImageContent>> ARCHIVE_CONTENTS = new ConcurrentHashMap<>();
 
     /** Lists the engine's images. Fails if the engine does not respond. */
     public static PresentImages read(ReadOnlyConnection host, EngineStatus status)
@@ -51,18 +62,48 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     }
 
     /** Returns whether every image of the archive is present under all of its tags. */
-    public boolean containsAll(ImageArchive archive) {
-        return archive.images().stream().allMatch(this::contains);
+    public boolean containsAll(ReadOnlyConnection host, LocalFile file)
+            throws IOException, RemoteException, InterruptedException {
+        for (ImageArchive.Image image : file.images().images()) {
+            if (!(usesContainerdStore ? hasContentOf(host, file, image) : hasIdOf(image))) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private boolean contains(ImageArchive.Image image) {
-        if (usesContainerdStore && !image.tags().isEmpty()) {
-            return tags.keySet().containsAll(image.tags());
-        }
+    private boolean hasIdOf(ImageArchive.Image image) {
         return ids.contains(image.id())
-                && image.tags().stream()
-                        .allMatch(tag -> Optional.ofNullable(tags.get(tag))
-                                .filter(image.id()::equals)
-                                .isPresent());
+                && image.tags().stream().allMatch(tag -> image.id().equals(tags.get(ImageTag.normalize(tag))));
+    }
+
+    private boolean hasContentOf(ReadOnlyConnection host, LocalFile file, ImageArchive.Image image)
+            throws IOException, RemoteException, InterruptedException {
+        List<String> names = image.tags().stream().map(ImageTag::normalize).toList();
+        if (ids.isEmpty() || !tags.keySet().containsAll(names)) {
+            return false;
+        }
+        Map<String, ImageContent> contents = ARCHIVE_CONTENTS.get(image.id());
+        if (contents == null) {
+            contents = ImageArchive.readContents(file.path());
+            for (String id : contents.keySet()) {
+                ARCHIVE_CONTENTS.put(id, contents);
+            }
+        }
+        CommandResult output = host.query(inspectCommand(names.isEmpty() ? ids : names));
+        if (!output.isSuccess()) {
+            throw new RemoteException(
+                    "cannot inspect the engine's images: " + output.stderr().strip(), true);
+        }
+        int matches = 0;
+        for (JsonNode present : JsonMapper.shared().readTree(output.stdout())) {
+            matches += ImageContent.ofInspection(present).isImageOf(contents, image.id()) ? 1 : 0;
+        }
+        return matches >= Math.max(1, names.size());
+    }
+
+    private static Command inspectCommand(Collection<String> names) {
+        return Command.readOnly(Stream.concat(Stream.of("docker", "image", "inspect"), names.stream())
+                .toArray(String[]::new));
     }
 }

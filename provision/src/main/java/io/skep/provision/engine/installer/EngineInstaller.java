@@ -108,6 +108,14 @@ public interface EngineInstaller {
         return Optional.empty();
     }
 
+    /**
+     * Returns a long-running command that installs the buildx plugin from the repositories that the engine came from, or
+     * empty if the source has no package for it. It leaves the engine as it is.
+     */
+    default Optional<Command> installBuildx() {
+        return Optional.empty();
+    }
+
     /** Returns a read-only command that succeeds if the installed engine came from this source. */
     Command checkOrigin();
 

@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.BundlePart;
+import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -69,7 +70,8 @@ public record PreloadImages(Address address, Entries spec) implements Step {
         ReadOnlyConnection snapshot =
                 host.connection().prefetch(List.of(EngineStatusReader.COMMAND, PresentImages.COMMAND), List.of());
         EngineStatus status = EngineStatusReader.read(snapshot);
-        if (PresentImages.read(snapshot, status).containsAll(archive)) {
+        PresentImages before = PresentImages.read(snapshot, status);
+        if (before.containsAll(host.connection(), file)) {
             return;
         }
         file.verify();
@@ -81,13 +83,18 @@ public record PreloadImages(Address address, Entries spec) implements Step {
             host.connection().upload(file.path(), remotePath);
         }
         host.context().progress("loading " + file.name());
-        CommandResult result = host.connection()
-                .runDetached(host.context().stepId() + "-" + contentId(archive), loadCommand(remotePath), _ -> {});
+        Command command = status.daemon()
+                        .filter(EngineStatus.Running::usesContainerdStore)
+                        .isPresent()
+                ? loadAndUnpackCommand(remotePath, archive, before)
+                : loadCommand(remotePath);
+        CommandResult result =
+                host.connection().runDetached(host.context().stepId() + "-" + contentId(archive), command, _ -> {});
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
         }
-        if (!PresentImages.read(host.connection(), status).containsAll(archive)) {
+        if (!PresentImages.read(host.connection(), status).containsAll(host.connection(), file)) {
             throw new RemoteException(
                     host.name() + ": the engine loaded " + file.displayName()
                             + ", but some of its images are still missing",
@@ -100,6 +107,29 @@ public record PreloadImages(Address address, Entries spec) implements Step {
         return Command.mutating(
                         "sh", "-c", "docker load -q -i " + path + "; status=$?; rm -f " + path + "; exit $status")
                 .withTimeout(LOAD_TIMEOUT);
+    }
+
+    /**
+     * The containerd store tags an image before it unpacks it, and since Engine 27 reports a failure to unpack as ordinary
+     * output. Each tag then goes back to its earlier image or is removed, so that the archive does not pass for loaded.
+     */
+    private static Command loadAndUnpackCommand(String path, ImageArchive archive, PresentImages before) {
+        String undo = archive.images().stream()
+                .flatMap(image -> image.tags().stream().map(ImageTag::normalize))
+                .map(tag -> Command.quoteAll(List.of("docker", "image", "rm", "--force", tag))
+                        + (before.tags().containsKey(tag)
+                                ? "; "
+                                        + Command.quoteAll(List.of(
+                                                "docker", "tag", before.tags().get(tag), tag))
+                                : ""))
+                .collect(Collectors.joining("\n", "{ :\n", "\n} > /dev/null 2>&1"));
+        return Command.mutating("sh", "-c", """
+                said=$(docker load -q -i %1$s 2>&1); status=$?; rm -f %1$s
+                case $said in *'Error unpacking image'*) status=1; said=$(printf '%%s\\n' "$said" | grep 'Error unpacking image') ;; esac
+                [ $status = 0 ] || %2$s
+                printf '%%s\\n' "$said"
+                exit $status
+                """.formatted(path, undo)).withTimeout(LOAD_TIMEOUT);
     }
 
     /** Returns a shell-safe ID for an archive's contents. The same images with the same tags have the same ID. */

@@ -10,11 +10,14 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
+import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.fake.FakeHostContext;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +94,31 @@ class PreloadImagesTest {
     }
 
     @Test
+    void an_image_that_the_containerd_store_cannot_unpack_gives_its_tag_back() throws Exception {
+        engine.withContainerdImages(1);
+        engine.host.stub(PresentImages.COMMAND, 0, "sha256:old web:1\n");
+        engine.host.stub("docker image inspect", 0, "[{}]");
+        engine.host.stub("docker load", 1, "");
+        assertThatThrownBy(() -> preload("web.tar")).hasMessageContaining("cannot load");
+        String command = engine.host.changes().getLast().replaceFirst("^detached \\S+ ", "");
+        Path docker = Files.writeString(directory.resolve("docker"), """
+                #!/bin/sh
+                [ "$1" = load ] || echo "$*" >> calls
+                printf 'Loaded image: web:1\\nError unpacking image web:1: no space left on device\\n'
+                """);
+        Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
+
+        Process load = new ProcessBuilder(
+                        "sh", "-c", "PATH=$PWD:$PATH; " + command.replace("/var/lib/skep/archives", "."))
+                .directory(directory.toFile())
+                .start();
+
+        assertThat(load.getInputStream()).hasContent("Error unpacking image web:1: no space left on device");
+        assertThat(load.waitFor()).isOne();
+        assertThat(directory.resolve("calls")).hasContent("image rm --force web:1\ntag sha256:old web:1");
+    }
+
+    @Test
     void names_a_missing_file() {
         assertThatThrownBy(() -> preload("gone.tar"))
                 .isInstanceOf(UserError.class)
@@ -98,27 +126,46 @@ class PreloadImagesTest {
     }
 
     @Test
-    void image_is_present_only_if_all_its_tags_have_the_right_id() {
-        ImageArchive archive = new ImageArchive(List.of(new ImageArchive.Image(List.of("a:1", "a:2"), "sha256:1")));
-
-        assertThat(PresentImages.parse("sha256:1 a:1\nsha256:1 a:2\n", false).containsAll(archive))
-                .isTrue();
-        assertThat(PresentImages.parse("sha256:1 a:1\n", false).containsAll(archive))
-                .isFalse();
-        assertThat(PresentImages.parse("sha256:1 a:1\nsha256:2 a:2\n", false).containsAll(archive))
-                .isFalse();
-        assertThat(PresentImages.parse("sha256:1 <none>:<none>\n", false).containsAll(archive))
-                .isFalse();
+    void image_is_present_only_if_its_tag_has_the_right_id() throws Exception {
+        try (LocalFile file = LocalFile.open(directory, "web.tar")) {
+            assertThat(PresentImages.parse(id + " web:1\n", false).containsAll(engine.host, file))
+                    .isTrue();
+            for (String listing : List.of(id + " web:2\n", id + " web:2\nsha256:2 web:1\n", id + " <none>:<none>\n")) {
+                assertThat(PresentImages.parse(listing, false).containsAll(engine.host, file))
+                        .as(listing)
+                        .isFalse();
+            }
+        }
     }
 
     @Test
-    void compares_only_tags_in_the_containerd_store() {
-        ImageArchive archive = new ImageArchive(List.of(new ImageArchive.Image(List.of("a:1"), "sha256:1")));
+    void compares_layers_and_settings_in_the_containerd_store() throws Exception {
+        String layer = ImageArchive.readContents(directory.resolve("web.tar"))
+                .values()
+                .iterator()
+                .next()
+                .layers()
+                .getFirst();
+        String same = """
+                [{"Id":"sha256:9","Architecture":"amd64","RootFS":{"Layers":["%s"]},
+                  "Config":{"Cmd":["/content"],"Entrypoint":null,"User":"","Labels":{},"Hostname":"other"}}]
+                """.formatted(layer);
 
-        assertThat(PresentImages.parse("sha256:9 a:1\n", true).containsAll(archive))
-                .isTrue();
-        assertThat(PresentImages.parse("sha256:9 b:1\n", true).containsAll(archive))
+        assertThat(isInContainerdStore("web:1", same)).isTrue();
+        assertThat(isInContainerdStore("web:2", same)).isFalse();
+        assertThat(isInContainerdStore("web:1", same.replace(layer, "sha256:8")))
                 .isFalse();
+        assertThat(isInContainerdStore("web:1", same.replace("/content", "/other")))
+                .isFalse();
+        assertThat(isInContainerdStore("web:1", same.replace("\"User\":\"\"", "\"User\":\"nobody\"")))
+                .isFalse();
+    }
+
+    private boolean isInContainerdStore(String tag, String inspection) throws Exception {
+        engine.host.stub("docker image inspect web:1", 0, inspection);
+        try (LocalFile file = LocalFile.open(directory, "web.tar")) {
+            return PresentImages.parse("sha256:9 " + tag + "\n", true).containsAll(engine.host, file);
+        }
     }
 
     private FakeHostContext preload(String... archives) throws Exception {

@@ -10,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -23,9 +24,10 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  * The files that a build can see. The digest and the packed archive come from one listing, so that a plan notices a
  * change to exactly the files that reach the builder.
  *
+ * @param overridesIgnoreFile whether the Dockerfile has an ignore file of its own
  * @param paths the included files, links and directories, relative to the root and sorted
  */
-public record BuildContext(Path root, Path dockerfile, List<String> paths) {
+public record BuildContext(Path root, Path dockerfile, boolean overridesIgnoreFile, List<Path> paths) {
     /** The name of the Dockerfile in a packed context. */
     public static final String PACKED_DOCKERFILE = "Dockerfile";
 
@@ -36,6 +38,10 @@ public record BuildContext(Path root, Path dockerfile, List<String> paths) {
 
     /** Holds the state and private keys, and changes with every apply. It is never part of a context. */
     private static final String DATA_DIRECTORY = ".skep";
+
+    private static final Set<String> VERSION_CONTROL = Set.of(".git", ".hg", ".svn", ".jj", ".bzr");
+    private static final int FILE_MODE = 0644;
+    private static final int PROGRAM_MODE = 0755;
 
     /**
      * Lists a context. An ignore file that is named after the Dockerfile takes precedence over {@code .dockerignore}.
@@ -48,18 +54,18 @@ public record BuildContext(Path root, Path dockerfile, List<String> paths) {
             throw new IOException("the context " + directory.normalize() + " is not a directory");
         }
         Path root = directory.toRealPath();
-        Path file = root.resolve(dockerfile).normalize();
+        Path file = FileNames.resolve(root, dockerfile).normalize();
         if (!Files.isRegularFile(file)) {
             throw new IOException("the Dockerfile " + file + " does not exist");
         }
-        Path ownIgnoreFile = Path.of(file + IGNORE_FILE);
+        Path ownIgnoreFile = FileNames.resolve(root, dockerfile + IGNORE_FILE).normalize();
         Path ignoreFile = Files.exists(ownIgnoreFile) ? ownIgnoreFile : root.resolve(IGNORE_FILE);
         try {
             String patterns =
                     Files.exists(ignoreFile) ? new String(Files.readAllBytes(ignoreFile), StandardCharsets.UTF_8) : "";
-            List<String> paths = new ArrayList<>();
-            list(root, "", DockerIgnore.parse(ignoreFile.toString(), patterns), paths);
-            return new BuildContext(root, file, List.copyOf(paths));
+            List<Path> paths = new ArrayList<>();
+            list(root, Path.of(""), DockerIgnore.parse(ignoreFile.toString(), patterns), paths);
+            return new BuildContext(root, file, Files.exists(ownIgnoreFile), List.copyOf(paths));
         } catch (AccessDeniedException e) {
             throw unreadable(e);
         }
@@ -69,52 +75,91 @@ public record BuildContext(Path root, Path dockerfile, List<String> paths) {
         return new IOException("permission to read " + cause.getFile() + " is denied", cause);
     }
 
-    private static void list(Path root, String prefix, DockerIgnore ignore, List<String> paths) throws IOException {
-        List<String> names;
-        try (Stream<Path> children = Files.list(root.resolve(prefix))) {
-            names = children.map(child -> child.getFileName().toString())
-                    .sorted()
+    private static void list(Path root, Path directory, DockerIgnore ignore, List<Path> paths) throws IOException {
+        List<Path> names;
+        try (Stream<Path> children = Files.list(root.resolve(directory))) {
+            names = children.map(Path::getFileName)
+                    .sorted(Comparator.comparing(FileNames::textOf).thenComparing(FileNames::bytesOf))
                     .toList();
         }
-        for (String name : names) {
-            String path = prefix + name;
-            BasicFileAttributes attributes =
-                    Files.readAttributes(root.resolve(path), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            if (attributes.isOther() || name.equals(DATA_DIRECTORY)) {
+        for (Path name : names) {
+            Path path = directory.resolve(name);
+            BasicFileAttributes attributes = attributesOf(root.resolve(path));
+            if (attributes.isOther() || name.toString().equals(DATA_DIRECTORY)) {
                 continue;
             }
-            boolean included = !ignore.excludes(path);
+            String text = FileNames.textOf(path);
+            boolean included = !ignore.excludes(text);
             if (included) {
                 paths.add(path);
             }
-            if (attributes.isDirectory() && (included || ignore.mayIncludeInside(path))) {
-                list(root, path + "/", ignore, paths);
+            if (attributes.isDirectory() && (included || ignore.mayIncludeInside(text))) {
+                list(root, path, ignore, paths);
             }
         }
     }
 
+    /** Returns the included directories of version control systems, which change although the source does not. */
+    public List<String> versionControlDirectories() {
+        return paths.stream()
+                .filter(path -> VERSION_CONTROL.contains(path.getFileName().toString()))
+                .filter(path -> Files.isDirectory(root.resolve(path), LinkOption.NOFOLLOW_LINKS))
+                .map(FileNames::textOf)
+                .toList();
+    }
+
+    /** Returns the paths that are not valid UTF-8, which BuildKit rejects. */
+    public List<String> invalidNames() {
+        return paths.stream()
+                .filter(path -> !FileNames.isUtf8(path.getFileName()))
+                .map(FileNames::textOf)
+                .toList();
+    }
+
+    /** Returns the first thing in the Dockerfile that only BuildKit builds as written, given the arguments' names. */
+    public Optional<String> buildKitFeature(Set<String> arguments) throws IOException {
+        return BuildKitFeatures.findFirst(
+                new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8), arguments);
+    }
+
     /**
-     * Returns a digest of the Dockerfile and of each path's name, content and executable bit. Times, owners and other
-     * permissions are left out, because they differ between two checkouts of the same source.
+     * Returns a digest of the Dockerfile and of each path's name, content and mode in the image. Times and owners are
+     * left out, because they differ between two checkouts of the same source. The usual modes add nothing to the
+     * listing, so that such a context keeps the digest that earlier releases gave it.
      */
     public String digest() throws IOException {
         try {
             StringBuilder listing = new StringBuilder(digestOf(dockerfile));
-            for (String path : paths) {
+            for (Path path : paths) {
                 Path file = root.resolve(path);
-                PosixFileAttributes attributes = attributesOf(file);
-                listing.append('\0').append(path).append('\0');
+                BasicFileAttributes attributes = attributesOf(file);
+                listing.append('\0').append(FileNames.bytesOf(path)).append('\0');
                 if (attributes.isSymbolicLink()) {
-                    listing.append("link ").append(Files.readSymbolicLink(file));
-                } else if (attributes.isRegularFile()) {
-                    boolean executable = attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
-                    listing.append(executable ? "program " : "file ").append(digestOf(file));
+                    listing.append("link ").append(FileNames.bytesOf(Files.readSymbolicLink(file)));
+                    continue;
+                }
+                int mode = modeOf(file, attributes);
+                if (attributes.isRegularFile()) {
+                    listing.append(mode == PROGRAM_MODE ? "program " : "file ").append(digestOf(file));
+                }
+                if (mode != PROGRAM_MODE && (mode != FILE_MODE || attributes.isDirectory())) {
+                    listing.append(" mode ").append(Integer.toOctalString(mode));
                 }
             }
-            return Sha256.hex(listing.toString().getBytes(StandardCharsets.UTF_8));
+            return Sha256.hex(listing.toString().getBytes(StandardCharsets.ISO_8859_1));
         } catch (AccessDeniedException e) {
             throw unreadable(e);
         }
+    }
+
+    /**
+     * Returns the mode that the builder gets. Checkouts under the umasks 022 and 002 give the same image, also in a
+     * directory that passes its group on.
+     */
+    private static int modeOf(Path file, BasicFileAttributes attributes) throws IOException {
+        int mode = (Integer) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS)
+                & (attributes.isDirectory() ? 05777 : 07777);
+        return mode == 0664 || mode == 0775 ? mode & ~0020 : mode;
     }
 
     private static String digestOf(Path file) throws IOException {
@@ -125,35 +170,35 @@ public record BuildContext(Path root, Path dockerfile, List<String> paths) {
 
     /** Writes a tar archive that holds {@link #PACKED_DOCKERFILE} and {@link #PACKED_DIRECTORY}. */
     public void pack(OutputStream out) throws IOException {
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name())) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        // In this encoding, and without PAX headers for them, the bytes of names stay as they are.
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.ISO_8859_1.name())) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-            tar.setAddPaxHeadersForNonAsciiNames(true);
             add(tar, PACKED_DOCKERFILE, dockerfile.toRealPath());
-            Path ownIgnoreFile = Path.of(dockerfile + IGNORE_FILE);
-            boolean isOverridden = Files.exists(ownIgnoreFile);
-            add(tar, PACKED_DIRECTORY, root);
-            for (String path : paths) {
+            // The root's own mode is not in the digest, so it gets the default one.
+            tar.putArchiveEntry(new TarArchiveEntry(PACKED_DIRECTORY + "/"));
+            tar.closeArchiveEntry();
+            for (Path path : paths) {
+                String name = FileNames.bytesOf(path);
                 // The builder would apply the overridden file a second time.
-                if (!(isOverridden && path.equals(IGNORE_FILE))) {
-                    add(tar, PACKED_DIRECTORY + "/" + path, root.resolve(path));
+                if (!(overridesIgnoreFile && name.equals(IGNORE_FILE))) {
+                    add(tar, PACKED_DIRECTORY + "/" + name, root.resolve(path));
                 }
             }
         }
     }
 
     private static void add(TarArchiveOutputStream tar, String name, Path file) throws IOException {
-        PosixFileAttributes attributes = attributesOf(file);
+        BasicFileAttributes attributes = attributesOf(file);
         TarArchiveEntry entry;
         if (attributes.isSymbolicLink()) {
             entry = new TarArchiveEntry(name, TarConstants.LF_SYMLINK);
-            entry.setLinkName(Files.readSymbolicLink(file).toString());
+            entry.setLinkName(FileNames.bytesOf(Files.readSymbolicLink(file)));
         } else {
             entry = new TarArchiveEntry(attributes.isDirectory() ? name + "/" : name);
             entry.setSize(attributes.isDirectory() ? 0 : attributes.size());
         }
-        entry.setMode((Integer) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS));
-        // BuildKit reuses its copy of a file whose size and time are unchanged.
+        entry.setMode(modeOf(file, attributes));
         entry.setLastModifiedTime(attributes.lastModifiedTime());
         tar.putArchiveEntry(entry);
         if (attributes.isRegularFile()) {
@@ -162,7 +207,7 @@ public record BuildContext(Path root, Path dockerfile, List<String> paths) {
         tar.closeArchiveEntry();
     }
 
-    private static PosixFileAttributes attributesOf(Path file) throws IOException {
-        return Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    private static BasicFileAttributes attributesOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.build.context;
 
+import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
@@ -8,10 +9,14 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An image archive that a build uses as a base.
@@ -24,11 +29,7 @@ public record PreloadArchive(Path file, String manifest) {
         if (!Files.isRegularFile(file)) {
             throw new IOException("the image archive " + file + " does not exist");
         }
-        try (BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file))) {
-            raw.mark(2);
-            boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
-            raw.reset();
-            TarArchiveInputStream tar = new TarArchiveInputStream(compressed ? new GZIPInputStream(raw) : raw);
+        try (TarArchiveInputStream tar = open(file)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().replaceFirst("^\\./", "").equals("manifest.json")) {
                     return new PreloadArchive(file, EngineJson.write(EngineJson.parse(tar.readAllBytes())));
@@ -40,21 +41,50 @@ public record PreloadArchive(Path file, String manifest) {
         throw new IOException(file + " is not an image archive: it has no manifest.json (`docker save` writes one)");
     }
 
+    private static TarArchiveInputStream open(Path file) throws IOException {
+        BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file));
+        raw.mark(2);
+        boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
+        raw.reset();
+        return new TarArchiveInputStream(compressed ? new GZIPInputStream(raw) : raw);
+    }
+
     /** Returns whether each tag of the archive names the same image on the engine. */
-    public boolean isLoaded(EngineReader engine) throws RemoteException, InterruptedException {
+    public boolean isLoaded(EngineReader engine) throws IOException, RemoteException, InterruptedException {
+        Map<String, ImageContent> contents = new HashMap<>();
         for (JsonNode image : EngineJson.parse(manifest)) {
-            String id = "sha256:" + image.path("Config").asString("").replaceAll(".*/|\\.json$", "");
+            String id = idOf(image.path("Config").asString(""));
             if (image.path("RepoTags").isEmpty()) {
                 return false;
             }
             for (JsonNode tag : image.path("RepoTags")) {
-                if (engine.find(new ImageName(tag.asString("")).inspectPath())
-                        .filter(found -> found.path("Id").asString("").equals(id))
-                        .isEmpty()) {
+                Optional<ObjectNode> found = engine.find(new ImageName(tag.asString("")).inspectPath());
+                if (found.isEmpty()) {
                     return false;
+                } else if (!found.get().path("Id").asString("").equals(id)) {
+                    // The containerd store has IDs of its own.
+                    contents = contents.isEmpty() ? readContents() : contents;
+                    if (!ImageContent.ofInspection(found.get()).isImageOf(contents, id)) {
+                        return false;
+                    }
                 }
             }
         }
         return true;
+    }
+
+    private Map<String, ImageContent> readContents() throws IOException {
+        Map<String, ImageContent> contents = new HashMap<>();
+        try (TarArchiveInputStream tar = open(file)) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                String id = idOf(entry.getName());
+                ImageContent.ofEntry(entry.getSize(), tar).ifPresent(content -> contents.put(id, content));
+            }
+        }
+        return contents;
+    }
+
+    private static String idOf(String configPath) {
+        return "sha256:" + configPath.replaceAll(".*/|\\.json$", "");
     }
 }

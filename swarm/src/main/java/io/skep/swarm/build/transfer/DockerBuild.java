@@ -17,21 +17,50 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One run of {@code docker build}. The command, unlike the Engine API, uses BuildKit wherever it is installed.
+ * One run of {@code docker build}, with BuildKit wherever the builder has it. Secrets reach the command through its
+ * environment, from a script on the shell's standard input, so they are in no argument list and no file.
  *
  * @param flags the flags besides the tag and the Dockerfile; they contain no secrets
- * @param secretArgs the sensitive build arguments, which reach the command through its environment
+ * @param secretArgs the sensitive build arguments
+ * @param secrets the build secrets by their IDs
+ * @param buildKitFeature what the legacy builder would not build as written
  */
-public record DockerBuild(ImageName image, BuildContext files, List<String> flags, Map<String, String> secretArgs) {
+public record DockerBuild(
+        ImageName image,
+        BuildContext files,
+        List<String> flags,
+        Map<String, String> secretArgs,
+        Map<String, String> secrets,
+        Optional<String> buildKitFeature) {
     private static final int ERROR_LINES = 30;
     private static final String ARCHIVE = "context.tar";
 
-    /** Builds the image, and reports the output as progress. A failure quotes the end of the output. */
-    public void run(ApplyContext context, EngineLocation builder)
+    /** Until 20.10 the command has a BuildKit client of its own. Later ones need the buildx plugin. */
+    private static final Command HAS_BUILDKIT =
+            Command.readOnly("sh", "-c", "DOCKER_BUILDKIT=1 docker build --help 2>&1 | grep -q -e --secret");
+
+    /** How a build ended. {@code failure} is empty if it succeeded. */
+    public record Outcome(boolean usedBuildKit, List<String> output, Optional<UserError> failure) {}
+
+    /**
+     * Builds the image, and reports the output as progress.
+     *
+     * @throws UserError if the builder cannot build the Dockerfile as written
+     */
+    public Outcome run(ApplyContext context, EngineLocation builder)
             throws IOException, RemoteException, InterruptedException {
+        boolean buildKit = builder.connect(context).query(HAS_BUILDKIT).isSuccess();
+        if (!buildKit && buildKitFeature.isPresent()) {
+            throw new UserError(
+                    builder.label() + " has no BuildKit, and Docker's legacy builder cannot build " + files.dockerfile()
+                            + " with " + buildKitFeature.get(),
+                    NextStep.manual("Install Docker's buildx plugin for " + builder.label()
+                            + ", or set build_host to a host whose packages include it, such as one with Debian 13."));
+        }
         try (WorkDirectory directory = WorkDirectory.create(context, builder, "build", image)) {
             Path archive = directory.local().resolve(ARCHIVE);
             OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16);
@@ -39,7 +68,12 @@ public record DockerBuild(ImageName image, BuildContext files, List<String> flag
             if (!directory.isLocal()) {
                 directory.connection().upload(archive, directory.path() + "/" + ARCHIVE);
             }
-            directory.run("tar -xp" + (directory.isLocal() ? "" : "z") + "f \"$1\"; rm \"$1\"", ARCHIVE);
+            // The umask applies to an excluded directory that an included file is in.
+            directory.run(
+                    "umask 022; tar -xp" + (directory.isLocal() ? "" : "z") + "f \"$1\"; rm \"$1\"; mv \"$2\" \"$3\"",
+                    ARCHIVE,
+                    BuildContext.PACKED_DIRECTORY,
+                    contextDirectory());
             List<String> output = Collections.synchronizedList(new ArrayList<>());
             Consumer<String> onLine = line -> {
                 if (!line.isBlank()) {
@@ -48,27 +82,46 @@ public record DockerBuild(ImageName image, BuildContext files, List<String> flag
                 }
             };
             Command command = Command.mutating("sh", "-e")
-                    .withInput(script(directory).getBytes(StandardCharsets.UTF_8))
+                    .withInput(script(directory, buildKit).getBytes(StandardCharsets.UTF_8))
                     .withTimeout(WorkDirectory.TIMEOUT);
             int status = directory.connection().run(command, onLine, onLine);
-            if (status != 0) {
-                List<String> end = output.subList(Math.max(0, output.size() - ERROR_LINES), output.size());
-                throw new UserError(
-                        "`docker build` on " + builder.label() + " exited with status " + status
-                                + ". Its output ended with:\n"
-                                + String.join("\n", end),
-                        NextStep.manual("Fix the build."));
-            }
+            return new Outcome(
+                    buildKit, output, status == 0 ? Optional.empty() : Optional.of(failure(builder, status, output)));
         }
     }
 
-    private String script(WorkDirectory directory) {
+    /**
+     * BuildKit keeps a copy of each context by the directory's name, and takes a file of the same size and time for
+     * unchanged. Each build therefore has a name of its own.
+     */
+    private String contextDirectory() {
+        return BuildContext.PACKED_DIRECTORY + "-" + image.tag();
+    }
+
+    private UserError failure(EngineLocation builder, int status, List<String> output) {
+        String end = String.join("\n", output.subList(Math.max(0, output.size() - ERROR_LINES), output.size()));
+        List<String> invalidNames = end.contains("invalid UTF-8") ? files.invalidNames() : List.of();
+        return new UserError(
+                "`docker build` on " + builder.label() + " exited with status " + status + ". Its output ended with:\n"
+                        + end,
+                NextStep.manual(
+                        invalidNames.isEmpty()
+                                ? "Fix the build."
+                                : "BuildKit accepts only file names in UTF-8. Rename these, or list them in .dockerignore: "
+                                        + String.join(", ", invalidNames) + "."));
+    }
+
+    private String script(WorkDirectory directory, boolean buildKit) {
         List<String> lines = new ArrayList<>();
         lines.add(Command.quoteAll(List.of("cd", directory.path())));
         if (!directory.isLocal()) {
             lines.add(
                     "unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY; export DOCKER_HOST=unix:///var/run/docker.sock");
         }
+        // Another buildx builder would not put the image into the engine.
+        lines.add(
+                "unset BUILDX_BUILDER; export BUILDKIT_PROGRESS=plain BUILDX_NO_DEFAULT_ATTESTATIONS=1 DOCKER_BUILDKIT="
+                        + (buildKit ? 1 : 0));
         List<String> words = new ArrayList<>(List.of("exec", "docker", "build", "--force-rm", "--tag", image.text()));
         words.addAll(List.of("--file", BuildContext.PACKED_DOCKERFILE));
         words.addAll(flags);
@@ -76,7 +129,12 @@ public record DockerBuild(ImageName image, BuildContext files, List<String> flag
             lines.add(Command.quoteAll(List.of("export", name + "=" + value)));
             words.addAll(List.of("--build-arg", name));
         });
-        words.add(BuildContext.PACKED_DIRECTORY);
+        secrets.forEach((id, value) -> {
+            String variable = "SKEP_BUILD_SECRET_" + lines.size();
+            lines.add(Command.quoteAll(List.of("export", variable + "=" + value)));
+            words.add("--secret=id=" + id + ",env=" + variable);
+        });
+        words.add(contextDirectory());
         lines.add(Command.quoteAll(words) + " </dev/null 2>&1\n");
         return String.join("\n", lines);
     }

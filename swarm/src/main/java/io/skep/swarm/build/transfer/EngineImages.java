@@ -8,7 +8,10 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,6 +49,28 @@ public record EngineImages(EngineReader engine) {
     public boolean isRunning(ImageName image) throws RemoteException, InterruptedException {
         return engine.list(ApiPath.to("/containers/json")).stream()
                 .anyMatch(container -> container.path("Image").asString("").equals(image.text()));
+    }
+
+    /** Returns whether the engine has the image, and BuildKit did not build it. */
+    public boolean isLegacyBuild(ImageName image) throws RemoteException, InterruptedException {
+        return engine.find(image.inspectPath())
+                .filter(found -> !found.path("Comment").asString("").startsWith("buildkit."))
+                .isPresent();
+    }
+
+    /**
+     * Returns whether an export of the image has its content. If one blob is missing, the containerd store leaves out all
+     * of them, so only the start of the archive is read.
+     */
+    boolean canExport(ImageName image, Set<String> blobPaths) throws RemoteException, InterruptedException {
+        return engine.download(image.exportPath(), WorkDirectory.TIMEOUT, archive -> {
+            TarArchiveInputStream tar = new TarArchiveInputStream(archive);
+            TarArchiveEntry entry = tar.getNextEntry();
+            while (entry != null && !blobPaths.contains(entry.getName())) {
+                entry = tar.getNextEntry();
+            }
+            return entry != null;
+        });
     }
 
     boolean usesContainerdStore() throws RemoteException, InterruptedException {

@@ -1,9 +1,12 @@
 package io.skep.swarm.build.transfer;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
@@ -11,22 +14,23 @@ import java.io.IOException;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An engine that has an image, and can therefore supply it to others. */
-public record ImageSource(EngineLocation location, ImageName image, Platform platform) {
-    /** Sends the layers that the target is missing, and loads the image there. */
+/**
+ * The engines that can supply an image to others.
+ *
+ * @param locations an engine that has the image, and then those that may have it too
+ */
+public record ImageSource(List<EngineLocation> locations, ImageName image, Platform platform) {
+    /** Sends the layers that the target is missing, and loads the image there. A failed copy leaves no image. */
     public void copyTo(ApplyContext context, EngineApi target) throws RemoteException, InterruptedException {
         try (SharedSave save = SharedSave.open(context, image)) {
             load(
                     context,
                     target,
-                    location.equals(EngineLocation.SIMULATED)
+                    locations.contains(EngineLocation.SIMULATED)
                             ? SavedImage.placeholder(image, platform)
-                            : save.image(context, location, image));
+                            : save.image(context, locations, image));
         } catch (IOException e) {
-            throw new RemoteException(
-                    "cannot copy " + image.text() + " from " + location.label() + " to " + target.host() + ": " + e,
-                    false,
-                    e);
+            throw new RemoteException("cannot copy " + image.text() + " to " + target.host() + ": " + e, false, e);
         }
     }
 
@@ -36,23 +40,31 @@ public record ImageSource(EngineLocation location, ImageName image, Platform pla
         // The containerd store identifies a layer by its compressed bytes, which differ for a pulled image.
         boolean containerd = images.usesContainerdStore();
         int present = images.countPresent(saved.diffIds(), containerd);
-        if (present > 0) {
+        while (true) {
             try {
                 send(context, target, saved, present);
                 if (containerd) {
-                    requireUnpacked(target);
+                    requireUnpacked(target, image, platform);
+                    if (present > 0 && !images.canExport(image, saved.blobPaths())) {
+                        throw new RemoteException(target.host() + " has them only in another compression", false);
+                    }
                 }
                 return;
             } catch (RemoteException e) {
                 if (e.retryable()) {
                     throw e;
                 }
-                context.progress("the engine did not reuse its layers, so all are sent: " + e.getMessage());
-                // An incomplete image must not pass for the real one if the next attempt fails too.
+                // An incomplete image must not pass for the real one.
                 target.delete(image.removalPath());
+                if (ErrorText.of(e).contains("no space left on device")) {
+                    throw e.advising(NextStep.manual("Free disk space on " + target.host() + "."));
+                } else if (present == 0) {
+                    throw e;
+                }
+                context.progress("the engine did not reuse its layers, so all are sent: " + e.getMessage());
+                present = 0;
             }
         }
-        send(context, target, saved, 0);
     }
 
     private void send(ApplyContext context, EngineApi target, SavedImage saved, int present)
@@ -74,11 +86,33 @@ public record ImageSource(EngineLocation location, ImageName image, Platform pla
         }
     }
 
-    /** The containerd store accepts an image whose blobs are missing, and fails only when a container needs them. */
-    private void requireUnpacked(EngineApi target) throws RemoteException, InterruptedException {
+    /**
+     * Returns whether an engine that lists an image can also run it. It may not if a copy was interrupted between the load
+     * and its check.
+     */
+    public static boolean isUsable(EngineApi engine, ImageName image, Platform platform)
+            throws RemoteException, InterruptedException {
+        try {
+            if (new EngineImages(engine).usesContainerdStore()) {
+                requireUnpacked(engine, image, platform);
+            }
+            return true;
+        } catch (EngineError e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** The containerd store lists an image that it could not unpack, and fails only when a container needs it. */
+    private static void requireUnpacked(EngineApi target, ImageName image, Platform platform)
+            throws RemoteException, InterruptedException {
         ObjectNode container = EngineJson.object().put("Image", image.text());
         container.putArray("Cmd").add("true");
-        String id = target.post(ApiPath.to("/containers/create"), container)
+        ApiPath create = ApiPath.to("/containers/create");
+        boolean isNative = new EngineImages(target).nativePlatform().canRun(platform);
+        String id = target.post(isNative ? create : create.with("platform", platform.toString()), container)
                 .path("Id")
                 .asString("");
         target.delete(ApiPath.to("/containers", id).with("v", "true"));

@@ -3,6 +3,7 @@ package io.skep.swarm.build.transfer;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RequestBody;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
@@ -16,8 +17,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import tools.jackson.databind.JsonNode;
@@ -55,6 +59,10 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         // A pipeline has the status of its last command, so a marker file records that the first one succeeded.
         directory.run("{ docker save \"$1\" && : >saved; } | tar -xf -; test -e saved", name.text());
         JsonNode manifest = EngineJson.parse(directory.read("manifest.json")).path(0);
+        if (!manifest.has("Config")) {
+            throw new RemoteException(
+                    directory.location().label() + ": `docker save` left out the image's content", false);
+        }
         String config = new String(directory.read(manifest.path("Config").asString("")), StandardCharsets.UTF_8);
         String[] paths =
                 manifest.path("Layers").valueStream().map(JsonNode::asString).toArray(String[]::new);
@@ -79,6 +87,48 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         return new SavedImage(name, config, layers);
     }
 
+    /**
+     * Returns an image with the same files and settings, in one layer. It is read from a container that never starts, and
+     * so needs none of the blobs that the containerd store may be missing.
+     */
+    static SavedImage flatten(ImageName name, WorkDirectory directory)
+            throws IOException, RemoteException, InterruptedException {
+        ObjectNode image =
+                new EngineReader(directory.location().label(), directory.connection()).getObject(name.inspectPath());
+        directory.run(
+                """
+                remove() { docker rm --force --volumes "$2" >/dev/null 2>&1 || :; }
+                remove "$@"
+                trap 'remove "$@"' EXIT
+                docker create --name "$2" --network none --platform "$3" "$1" true
+                docker export --output layer.tar "$2"
+                """,
+                name.text(),
+                "skep-" + directory.local().getFileName(),
+                Stream.of("Os", "Architecture", "Variant")
+                        .map(key -> image.path(key).asString(""))
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("/")));
+        Path file = directory.fetch("layer.tar");
+        String digest;
+        try (InputStream in = Files.newInputStream(file)) {
+            digest = "sha256:" + Sha256.hex(in);
+        }
+        ObjectNode config = EngineJson.object();
+        for (String key : List.of("Architecture", "Config", "Created", "Os", "Variant")) {
+            image.optional(key)
+                    .filter(value -> value.isObject() || !value.asString("").isEmpty())
+                    .ifPresent(value -> config.set(key.toLowerCase(Locale.ROOT), value));
+        }
+        // The comment says which builder made the image.
+        config.putArray("history")
+                .addObject()
+                .put("comment", image.path("Comment").asString(""));
+        config.putObject("rootfs").put("type", "layers").putArray("diff_ids").add(digest);
+        Layer layer = new Layer(digest, digest, Files.size(file), () -> () -> Files.newInputStream(file));
+        return new SavedImage(name, EngineJson.write(config), List.of(layer));
+    }
+
     /** Returns an image for simulated engines, whose only layer holds its name. */
     static SavedImage placeholder(ImageName name, Platform platform) {
         byte[] content = name.text().getBytes(StandardCharsets.UTF_8);
@@ -87,6 +137,13 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         config.putObject("rootfs").put("type", "layers").putArray("diff_ids").add(digest);
         Layer layer = new Layer(digest, digest, content.length, () -> () -> new ByteArrayInputStream(content));
         return new SavedImage(name, EngineJson.write(config), List.of(layer));
+    }
+
+    /** Returns the paths of the configuration and the layers in an archive. */
+    Set<String> blobPaths() {
+        return Stream.concat(Stream.of(digestOf(config)), layers.stream().map(Layer::digest))
+                .map(SavedImage::blobPath)
+                .collect(Collectors.toSet());
     }
 
     List<String> diffIds() {

@@ -2,10 +2,14 @@ package io.skep.swarm.build.transfer;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code docker save} that all concurrent copies of an image read. The last copy to finish removes its files. */
@@ -27,22 +31,71 @@ final class SharedSave implements AutoCloseable {
         return save;
     }
 
-    /** Returns the image, saving it from the source unless another copy already has. */
-    synchronized SavedImage image(ApplyContext context, EngineLocation source, ImageName name)
+    /**
+     * Returns the image, saving it unless another copy already has. It comes from the first engine that can export it. If
+     * none can, it is put together from the files of a container.
+     */
+    synchronized SavedImage image(ApplyContext context, List<EngineLocation> sources, ImageName name)
             throws IOException, RemoteException, InterruptedException {
+        List<RemoteException> failures = new ArrayList<>();
+        List<EngineLocation> holders = new ArrayList<>();
+        for (int index = 0; image == null && index < sources.size(); index++) {
+            EngineLocation source = sources.get(index);
+            try {
+                if (new EngineImages(source.reader(context)).platformOf(name).isPresent()) {
+                    holders.add(source);
+                    image = SavedImage.save(name, newDirectory(context, source, name));
+                }
+            } catch (RemoteException e) {
+                failures.add(e);
+                if (e.retryable()) {
+                    holders.remove(source);
+                }
+            }
+        }
+        for (int index = 0; image == null && index < holders.size(); index++) {
+            context.progress("no engine can export " + name.text() + ", so its files are read from a container on "
+                    + holders.get(index).label());
+            try {
+                image = SavedImage.flatten(name, newDirectory(context, holders.get(index), name));
+            } catch (RemoteException e) {
+                failures.add(e);
+            }
+        }
         if (image == null) {
-            directory = WorkDirectory.create(context, source, "save", name);
-            image = SavedImage.save(name, directory);
+            throw new RemoteException(
+                    "no engine can supply " + name.text()
+                            + failures.stream()
+                                    .map(failure -> "; " + ErrorText.of(failure))
+                                    .collect(Collectors.joining()),
+                    failures.stream().anyMatch(RemoteException::retryable));
         }
         return image;
     }
 
+    private WorkDirectory newDirectory(ApplyContext context, EngineLocation source, ImageName name)
+            throws IOException, RemoteException, InterruptedException {
+        try {
+            removeFiles();
+        } catch (RemoteException e) {
+            context.progress("warning: temporary files stay: " + ErrorText.of(e));
+        }
+        directory = WorkDirectory.create(context, source, "save", name);
+        return directory;
+    }
+
     @Override
     public synchronized void close() throws IOException, RemoteException {
-        WorkDirectory files = directory;
-        if (--users == 0 && files != null) {
-            directory = null;
+        if (--users == 0) {
             image = null;
+            removeFiles();
+        }
+    }
+
+    private void removeFiles() throws IOException, RemoteException {
+        WorkDirectory files = directory;
+        directory = null;
+        if (files != null) {
             files.close();
         }
     }

@@ -34,6 +34,9 @@ public final class EngineOutage {
             "on_destroy",
             "users");
 
+    /** The attributes that do not concern the running engine. Other live settings restart it if it fails to reload them. */
+    private static final List<String> OUTSIDE_DAEMON = List.of("preload", "on_destroy", "users");
+
     /** The observed attribute of a running host that lists the settings whose change makes its driver reboot it. */
     private static final String RESTARTED_BY = "restarted_by";
 
@@ -46,6 +49,19 @@ public final class EngineOutage {
     public static boolean isPlanned(PlanContext context, Address node) {
         return describe(context.change(node.as(ENGINE))).isPresent()
                 || describe(context.change(node.as(HOST))).isPresent();
+    }
+
+    /** Returns whether a change of an engine may restart it. An update without differences resumes an unknown one. */
+    public static boolean mayRestart(Change engine) {
+        return switch (engine) {
+            case Change.Update update ->
+                update.differences().isEmpty()
+                        || !update.differences().stream()
+                                .allMatch(difference -> OUTSIDE_DAEMON.stream()
+                                        .anyMatch(name -> IgnoreChanges.isWithin(difference.path(), name)));
+            case Change.Replace _ -> true;
+            case Change.Create _, Change.Delete _, Change.Forget _, Change.NoOp _ -> false;
+        };
     }
 
     /** Returns whether the change updates a running engine. */

@@ -8,6 +8,7 @@ import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.build.ImageSchema;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.secret.ContentKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import java.util.TreeMap;
 
 /** Converts the {@code build} key of a service to an {@code image} block. */
 final class BuildConverter {
-    private static final Set<String> CONVERTED = Set.of("context", "dockerfile", "args", "target", "platforms");
+    private static final Set<String> CONVERTED =
+            Set.of("context", "dockerfile", "args", "secrets", "target", "platforms");
 
     /** The keys that leave the image as it is. Ignoring any other key would build something else than the file asks for. */
     private static final Set<String> IGNORABLE =
@@ -37,6 +39,10 @@ final class BuildConverter {
         draft.put(ImageSchema.CONTEXT, Values.text(build.text("context").orElse(defaultContext)), "context", location);
         ComposeService.copyScalars(build, draft, ImageSchema.DOCKERFILE, ImageSchema.TARGET);
         draft.put(ImageSchema.ARGS, args(service, build.mapping("args")), "args", build.keyRange("args"));
+        Entries secrets = secrets(service, build);
+        if (!secrets.equals(Entries.NONE)) {
+            draft.put(ImageSchema.SECRETS, secrets, "secrets", build.keyRange("secrets"));
+        }
         List<String> platforms = build.get("platforms").map(YamlNode::texts).orElse(List.of());
         Optional<String> platform = service.definition()
                 .text("platform")
@@ -62,6 +68,31 @@ final class BuildConverter {
         return draft.build()
                 .with(ImageSchema.BUILD_HOST, stackBody.get("build_host"))
                 .with(ImageSchema.PRELOAD, stackBody.get("build_preload"));
+    }
+
+    /** A secret's ID in the build is its {@code target}, or else its name. */
+    private static Entries secrets(ComposeService service, Mapping build) {
+        Map<String, Value> values = new TreeMap<>();
+        for (YamlNode item : build.get("secrets").map(YamlNode::items).orElse(List.of())) {
+            String source = (item instanceof Mapping secret ? secret.text("source") : YamlNode.text(item)).orElse("");
+            String id = item instanceof Mapping secret ? secret.text("target").orElse(source) : source;
+            Optional<Mapping> definition = service.stack()
+                    .findDefinition("secrets", source)
+                    .filter(secret -> secret.text("file").isPresent()
+                            || secret.text("environment").isPresent());
+            if (definition.isEmpty()) {
+                service.reportError(
+                        "build.secrets",
+                        "A build can use only a secret that the file defines with \"file\" or \"environment\", and \""
+                                + source + "\" is not one.",
+                        item.range());
+            }
+            definition
+                    .flatMap(new ContentConverter(
+                            service.stack(), ContentKind.SECRET, "secrets." + source, item.range())::text)
+                    .ifPresent(value -> values.put(id, value));
+        }
+        return Entries.of(values);
     }
 
     /** A name without a value inherits the value of the stack's variable, and is left out if there is none. */

@@ -50,6 +50,22 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
         return false;
     }
 
+    /** Returns the content of a secret's file or variable as sensitive text. Reports an error if there is none. */
+    Optional<Value> text(Mapping secret) {
+        Optional<String> file = secret.text("file");
+        if (file.isEmpty()) {
+            return variable(secret.text("environment").orElseThrow(), secret.keyRange("environment"));
+        }
+        Optional<byte[]> bytes = stack.reader().readBytes(file.get(), secret.keyRange("file"));
+        Optional<String> text = bytes.flatMap(ContentConverter::decodeUtf8);
+        if (bytes.isPresent() && text.isEmpty()) {
+            reportError("is not UTF-8 text, which a build secret must be.", secret.keyRange("file"));
+        }
+        Source source =
+                new Source("sensitive(base64decode(filebase64(" + ValuePrinter.quote(file.get()) + ")))", Entries.NONE);
+        return text.map(content -> new Secret(Values.text(content), source));
+    }
+
     private boolean fillFromFile(String file, SourceRange keyLocation, BlockDraft draft) {
         Optional<byte[]> bytes = stack.reader().readBytes(file, keyLocation);
         if (bytes.isEmpty()) {
@@ -79,15 +95,19 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
     }
 
     private boolean fillFromEnvironment(String variable, SourceRange keyLocation, BlockDraft draft) {
-        boolean secret = kind == ContentKind.SECRET;
-        Optional<Value> value = secret
-                ? stack.variables().asSecret(variable)
-                : stack.variables().value(variable);
+        Optional<Value> value = variable(variable, keyLocation);
         value.ifPresent(found -> draft.put("value", found, "environment", keyLocation));
-        if (value.isEmpty()) {
-            reportError("takes its content from the variable " + variable + ", which is not set.", keyLocation);
-        }
         return value.isPresent();
+    }
+
+    private Optional<Value> variable(String name, SourceRange keyLocation) {
+        Optional<Value> value = kind == ContentKind.SECRET
+                ? stack.variables().asSecret(name)
+                : stack.variables().value(name);
+        if (value.isEmpty()) {
+            reportError("takes its content from the variable " + name + ", which is not set.", keyLocation);
+        }
+        return value;
     }
 
     private void reportError(String detail, SourceRange errorLocation) {

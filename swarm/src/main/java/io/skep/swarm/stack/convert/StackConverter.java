@@ -13,6 +13,7 @@ import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.network.NetworkType;
@@ -93,7 +94,9 @@ public final class StackConverter {
 
     private void convertContents(String section, ContentKind kind, List<Resource> resources) {
         stack.model().mapping(section).entries().forEach((key, entry) -> {
-            if (entry.value() instanceof Mapping content && !StackNames.isExternal(content)) {
+            if (entry.value() instanceof Mapping content
+                    && !StackNames.isExternal(content)
+                    && !(kind == ContentKind.SECRET && isOnlyForBuilds(key))) {
                 BlockType block = ContentType.block(kind);
                 BlockDraft draft = new BlockDraft(block.schema(), section + "." + key, entry.keyRange(), stack);
                 if (new ContentConverter(stack, kind, section + "." + key, entry.keyRange()).fill(content, draft)) {
@@ -102,6 +105,21 @@ public final class StackConverter {
                 }
             }
         });
+    }
+
+    /** The swarm does not get a secret that only builds use, because the managers would store it. */
+    private boolean isOnlyForBuilds(String secret) {
+        Mapping services = stack.model().mapping("services");
+        List<Mapping> all =
+                services.entries().keySet().stream().map(services::mapping).toList();
+        return all.stream().anyMatch(service -> isBuilt(service) && usesSecret(service.mapping("build"), secret))
+                && all.stream().noneMatch(service -> usesSecret(service, secret));
+    }
+
+    private static boolean usesSecret(Mapping user, String secret) {
+        return user.get("secrets").map(YamlNode::items).orElse(List.of()).stream()
+                .map(item -> item instanceof Mapping reference ? reference.text("source") : YamlNode.text(item))
+                .anyMatch(Optional.of(secret)::equals);
     }
 
     private List<Resource> convertService(String name, Mapping service, SourceRange location, Value wait) {

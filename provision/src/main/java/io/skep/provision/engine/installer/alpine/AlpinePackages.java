@@ -76,6 +76,11 @@ public final class AlpinePackages implements EngineInstaller {
     }
 
     @Override
+    public Optional<Command> installBuildx() {
+        return Optional.of(PackageScript.of("apk --wait 600 --update-cache add docker-cli-buildx\n"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return Command.readOnly("apk", "info", "-e", "docker");
     }

@@ -90,6 +90,11 @@ public final class ArchPackages implements EngineInstaller {
     }
 
     @Override
+    public Optional<Command> installBuildx() {
+        return Optional.of(PackageScript.of(PACMAN_FUNCTION + "pac -S --needed docker-buildx\n"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return Command.readOnly("pacman", "-Q", "docker");
     }

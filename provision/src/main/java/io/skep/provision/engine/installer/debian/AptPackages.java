@@ -103,6 +103,12 @@ record AptPackages(List<String> names, List<String> replaced) {
         return AptScript.of("apt install " + rootlessKitPackage + " uidmap slirp4netns dbus-user-session\n");
     }
 
+    /** Returns a command that installs a plugin of the CLI. It updates the indexes only if they do not lead to it. */
+    static Command installPlugin(String name) {
+        return AptScript.of(
+                "apt install --no-remove %1$s || { apt update; apt install --no-remove %1$s; }\n".formatted(name));
+    }
+
     /** Returns a command that releases the holds on these packages. */
     Command releaseHold() {
         return Command.mutating("sh", "-c", markScript("unhold", String.join(" ", names)));

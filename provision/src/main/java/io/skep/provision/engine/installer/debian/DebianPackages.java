@@ -134,6 +134,11 @@ public final class DebianPackages implements EngineInstaller {
     }
 
     @Override
+    public Optional<Command> installBuildx() {
+        return Optional.of(AptPackages.installPlugin("docker-buildx"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return AptPackages.checkInstalled(ENGINE_PACKAGE);
     }

@@ -115,6 +115,11 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
+    public Optional<Command> installBuildx() {
+        return Optional.of(AptPackages.installPlugin("docker-buildx-plugin"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return AptPackages.checkInstalled(ENGINE_PACKAGE);
     }

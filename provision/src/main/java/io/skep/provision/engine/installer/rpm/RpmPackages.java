@@ -167,6 +167,12 @@ public record RpmPackages(
     }
 
     @Override
+    public Optional<Command> installBuildx() {
+        return Optional.of(PackageScript.of(FIND_PACKAGE_MANAGER + "\"$tool\" -y install "
+                + (repository.isPresent() ? "docker-buildx-plugin" : "docker-buildx") + "\n"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return Command.readOnly("rpm", "-q", enginePackage);
     }

@@ -117,6 +117,11 @@ public final class SusePackages implements EngineInstaller {
     }
 
     @Override
+    public Optional<Command> installBuildx() {
+        return Optional.of(PackageScript.of(ZYPPER_FUNCTION + "zypp install --no-recommends docker-buildx\n"));
+    }
+
+    @Override
     public Command checkOrigin() {
         return Command.readOnly("rpm", "-q", "docker");
     }

@@ -1,0 +1,70 @@
+package io.skep.provision.engine.step;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives a host that builds an image BuildKit, from the source of its engine. A failure is only a warning, because the
+ * legacy builder can build many Dockerfiles, and the build refuses the others.
+ *
+ * @param address the image that is built
+ */
+public record InstallBuildx(Address address, Address host) implements Step {
+    /** Until 20.10 the command has a BuildKit client of its own. Later ones need the buildx plugin. */
+    static final Command HAS_BUILDKIT =
+            Command.readOnly("sh", "-c", "DOCKER_BUILDKIT=1 docker build --help 2>&1 | grep -q -e --secret");
+
+    /** Returns the steps before a build on a host. There are none if its engine is not to come from a repository. */
+    public static List<Step> before(Address image, Address host, Entries engine) {
+        return switch (EngineSource.of(engine).orElse(EngineSource.DISTRIBUTION)) {
+            case DISTRIBUTION, DOCKER, SCRIPT -> List.of(new InstallBuildx(image, host));
+            case ARCHIVE, BUNDLE, NONE -> List.of();
+        };
+    }
+
+    @Override
+    public Address target() {
+        return host;
+    }
+
+    @Override
+    public String title() {
+        return "Install buildx on " + host.label() + " if it is missing";
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        EngineHost builder = EngineHost.of(context, host.as("engine"));
+        if (builder.connection().query(HAS_BUILDKIT).isSuccess()) {
+            return Entries.NONE;
+        }
+        String reason = "its engine is not from a package source that skep knows";
+        // The installed engine decides, because a build precedes a change of its builder's source.
+        for (EngineInstaller installer : EngineSources.candidates(builder.facts(), Entries.NONE)) {
+            Optional<Command> installation = installer.installBuildx();
+            if (installation.isPresent()
+                    && builder.connection().query(installer.checkOrigin()).isSuccess()) {
+                CommandResult result = InstallEngine.runDetached(builder, "buildx", installation.get());
+                if (builder.connection().query(HAS_BUILDKIT).isSuccess()) {
+                    return Entries.NONE;
+                }
+                reason = "buildx cannot be installed from " + installer.source() + ": "
+                        + InstallEngine.summarizeErrors(result.stdout());
+                break;
+            }
+        }
+        context.progress("warning: " + builder.name() + " has only Docker's legacy builder, because " + reason);
+        return Entries.NONE;
+    }
+}
