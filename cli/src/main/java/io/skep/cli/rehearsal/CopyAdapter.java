@@ -207,9 +207,16 @@ final class CopyAdapter {
                 differences.add(address, "Hosts have other addresses, and publish no ports on this machine.");
             }
         } else {
+            // Docker publishes no engine older than 28 for Debian 13.
+            boolean older = change.hasEngineFrom(address, "docker");
+            if (!simulated) {
+                settings.put("system", Values.text(older ? "debian:bookworm" : "debian:trixie"));
+            }
             differences.add(
                     address,
-                    (simulated ? "Hosts are simulated" : "Hosts are Debian 12 containers on this machine")
+                    (simulated
+                                    ? "Hosts are simulated"
+                                    : "Hosts are Debian " + (older ? 12 : 13) + " containers on this machine")
                             + ", without the real operating system, size, network or cloud resources.");
         }
         return Entries.NONE

@@ -64,6 +64,17 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
                 .isPresent();
     }
 
+    /** Returns whether a host's engine has this source before or after the change. */
+    boolean hasEngineFrom(Address host, String source) {
+        Address engine = host.as("engine");
+        return Stream.of(
+                        state.resource(engine).map(ResourceState::spec),
+                        configured(engine).map(Resource::spec))
+                .flatMap(Optional::stream)
+                .anyMatch(spec ->
+                        Values.textOf(spec, "source").filter(source::equals).isPresent());
+    }
+
     /** Returns the resources as they were last applied, and those that the plan imports. */
     SortedMap<Address, Resource> before(CopyDifferences differences) {
         SortedMap<Address, Resource> resources = new TreeMap<>();

@@ -103,7 +103,7 @@ class CopyAdapterTest {
 
         assertThat(copy.keySet()).isEqualTo(topology.resources().keySet());
         assertThat(copy.toString())
-                .contains("lab", "/data", "placeholder")
+                .contains("lab", "debian:trixie", "/data", "placeholder")
                 .doesNotContain("canary", "sensitive", "real.example", "192.0.2.1", "/srv/real", "macvlan", "26.1");
         assertThat(differences.all().keySet())
                 .contains(

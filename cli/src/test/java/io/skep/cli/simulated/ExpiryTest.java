@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -177,5 +178,24 @@ class ExpiryTest {
 
     private void write(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
+    }
+
+    @Test
+    void the_crontab_in_the_guide_finds_skep_where_the_readme_installs_it() throws Exception {
+        Path home = Path.of(System.getProperty("skep.home"));
+        String prefix = Files.readString(home.resolve("README.md")).replaceFirst("(?s).*?dev install (/\\S+).*", "$1");
+        List<String> crontab = Files.readAllLines(home.resolve("docs/guides/labs.md")).stream()
+                .dropWhile(line -> !line.startsWith("PATH="))
+                .takeWhile(line -> !line.startsWith("```"))
+                .toList();
+
+        assertThat(crontab).hasSize(2);
+        assertThat(crontab.getFirst().split("[=:]", -1)).contains(prefix + "/bin");
+        succeed("apply", "-auto-approve");
+        clock.pause(Duration.ofHours(9));
+        assertThat(succeed(crontab.getLast()
+                        .replaceFirst(".* skep -chdir=\\S+ ", "")
+                        .split(" ", -1)))
+                .contains("Destroy host alpha");
     }
 }
