@@ -74,6 +74,6 @@ class FakeSwarmsPersistenceTest {
 
         assertThat(catchThrowable(() -> new EngineApi("b", other)
                         .post(ApiPath.to("/swarm/join"), EngineJson.object().put("JoinToken", token))))
-                .hasMessageContaining("invalid join token");
+                .hasMessageContaining("A valid join token is necessary");
     }
 }

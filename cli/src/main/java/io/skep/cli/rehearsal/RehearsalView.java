@@ -1,5 +1,6 @@
 package io.skep.cli.rehearsal;
 
+import io.skep.cli.simulation.SimulatorDifference;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.plans.resource.Address;
@@ -34,7 +35,10 @@ public final class RehearsalView {
                 .ifPresent(quorum -> sections.add("Lowest quorum margin: " + quorum.margin() + " (" + quorum.up()
                         + " of " + quorum.managers() + (quorum.managers() == 1 ? " manager up" : " managers up")
                         + (quorum.margin() < 0 ? ", no quorum)\n" : ")\n")));
-        sections.add("Not reproduced:\n  - " + generalDifference(report) + "\n" + differences(report.differences()));
+        sections.add("Not reproduced:\n"
+                + generalDifferences(report).stream()
+                        .map(text -> "  - " + text + "\n")
+                        .collect(Collectors.joining()) + differences(report.differences()));
         if (!report.notRehearsed().isEmpty()) {
             sections.add("Not rehearsed, because the copy does not have what changes:\n"
                     + report.notRehearsed().stream()
@@ -67,8 +71,8 @@ public final class RehearsalView {
     }
 
     public static JsonWriter.Fields json(RehearsalReport report) {
-        List<JsonWriter.Fields> differences =
-                new ArrayList<>(List.of(difference(generalDifference(report), List.of())));
+        List<JsonWriter.Fields> differences = new ArrayList<>();
+        generalDifferences(report).forEach(text -> differences.add(difference(text, List.of())));
         report.differences().forEach((text, addresses) -> differences.add(difference(text, addresses)));
         return JsonWriter.object()
                 .with("hosts", report.simulated() ? "simulated" : "lab")
@@ -132,10 +136,12 @@ public final class RehearsalView {
         return lines.toString();
     }
 
-    private static String generalDifference(RehearsalReport report) {
+    private static List<String> generalDifferences(RehearsalReport report) {
         return report.simulated()
-                ? "No container runs: images, health checks, mounts and data are not tried, and a service update is instant."
-                : "The copy has no data and no traffic, and its containers cannot reach outside networks.";
+                ? Stream.of(SimulatorDifference.values())
+                        .map(SimulatorDifference::description)
+                        .toList()
+                : List.of("The copy has no data and no traffic, and its containers cannot reach outside networks.");
     }
 
     private static JsonWriter.Fields difference(String text, Collection<Address> addresses) {

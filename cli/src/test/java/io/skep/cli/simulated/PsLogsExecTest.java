@@ -189,6 +189,14 @@ class PsLogsExecTest {
     }
 
     @Test
+    void exec_passes_over_a_task_on_a_node_that_is_down() {
+        world.cut("delta", Duration.ofHours(1));
+        world.engine("echo").containersAnswer(List.of("true"), 0, "", "");
+
+        assertThat(skep.type("exec", "-service=every", "--", "true").err()).contains("Running in every.echo");
+    }
+
+    @Test
     void exec_requires_an_unambiguous_target() {
         assertThat(skep.type("exec", "--", "hostname").err())
                 .contains("Specify where to run the command", "-host=HOST");

@@ -95,7 +95,9 @@ class UiTest {
                             id(ui.swarm().objects("services").getFirst()),
                             service -> service.withObject("/Spec/TaskTemplate/ContainerSpec")
                                     .put("Image", "web:" + CANARY));
-            assertThat(ui.awaitProblem("Service web is down").path("detail").asString())
+            assertThat(ui.awaitProblem("Service web has a paused update")
+                            .path("detail")
+                            .asString())
                     .contains("No such image: web:(sensitive value)");
             assertThat(ui.transcript.toString()).doesNotContain("canary");
         }

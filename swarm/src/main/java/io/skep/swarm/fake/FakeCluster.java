@@ -106,13 +106,13 @@ final class FakeCluster {
     FakeResponse update(Map<String, String> query, ObjectNode desired) {
         if (!query.getOrDefault("version", "")
                 .equals(generatedState().path("Version").asString(""))) {
-            return FakeResponse.error(500, "rpc error: code = Unknown desc = update out of sequence");
+            return FakeResponse.outOfSequence();
         }
         JsonNode config = desired.path("CAConfig");
         if (config.path("NodeCertExpiry").asLong(HOUR_NANOS) < HOUR_NANOS) {
-            return invalidArgument("minimum certificate expiry time is: 1h0m0s");
+            return FakeResponse.invalid("minimum certificate expiry time is: 1h0m0s");
         } else if (config.has("SigningCAKey") && !config.has("SigningCACert")) {
-            return invalidArgument("if a signing CA key is provided, the signing CA cert must also be provided");
+            return FakeResponse.invalid("if a signing CA key is provided, the signing CA cert must also be provided");
         }
         ObjectNode spec = desired.deepCopy();
         long previousForceRotate =
@@ -203,9 +203,5 @@ final class FakeCluster {
 
     private static String pem(String content) {
         return "-----BEGIN CERTIFICATE-----\n" + content + "\n-----END CERTIFICATE-----\n";
-    }
-
-    private static FakeResponse invalidArgument(String reason) {
-        return FakeResponse.error(400, "rpc error: code = InvalidArgument desc = " + reason);
     }
 }

@@ -40,8 +40,8 @@ final class FakeJobs {
         }
     }
 
-    static void markDue(ObjectNode job) {
-        job.put(DUE, true);
+    static ObjectNode markDue(ObjectNode job) {
+        return job.put(DUE, true);
     }
 
     /** Returns a job's present iteration. As in the Engine API, the first one has no {@code Index}. */

@@ -36,10 +36,9 @@ final class FakeNetworks {
     /** Creates a network and returns its ID, or returns the engine's error response. */
     FakeResponse create(String prefix, ObjectNode body) {
         if (body.path("Ingress").asBoolean(false) && findIngress().isPresent()) {
-            return FakeResponse.error(
-                    409,
-                    "rpc error: code = AlreadyExists desc = ingress network ("
-                            + FakeStore.idOf(findIngress().get()) + ") is already present");
+            return FakeResponse.rpcError(
+                    "AlreadyExists",
+                    "ingress network (" + FakeStore.idOf(findIngress().get()) + ") is already present");
         }
         boolean hasOwnSettings = !body.path("Labels").isEmpty()
                 || !body.path("Options").isEmpty()
@@ -100,30 +99,27 @@ final class FakeNetworks {
         if (network.path("Ingress").asBoolean(false)) {
             return findService(
                             service -> publishesIngressPort(service.path("Spec").path("EndpointSpec")))
-                    .map(name -> FakeResponse.error(
-                            400,
-                            "rpc error: code = FailedPrecondition desc = ingress network cannot be removed because service "
-                                    + name + " depends on it"));
+                    .map(service -> FakeResponse.failedPrecondition(
+                            "ingress network cannot be removed because service " + service + " depends on it"));
         }
-        return findService(service -> EngineJson.write(
-                                service.path("Spec").path("TaskTemplate").path("Networks"))
-                        .contains(id))
-                .map(name -> "service " + name)
-                .or(() -> isUsedByTask(id) ? Optional.of("task x") : Optional.empty())
-                .map(user -> FakeResponse.error(
-                        400, "rpc error: code = FailedPrecondition desc = network " + id + " is in use by " + user));
+        return findService(service -> isAttached(service.at("/Spec/TaskTemplate"), id))
+                .map(service -> "service " + service)
+                .or(() -> store.list("tasks").stream()
+                        .filter(task -> FakeTasks.isWanted(task) && !FakeTasks.hasEnded(task))
+                        .filter(task -> isAttached(task.path("Spec"), id))
+                        .map(task -> "task " + FakeStore.idOf(task))
+                        .findFirst())
+                .map(user -> FakeResponse.failedPrecondition("network " + id + " is in use by " + user));
     }
 
-    private boolean isUsedByTask(String id) {
-        return store.list("tasks").stream()
-                .filter(task -> FakeTasks.isWanted(task) && !FakeTasks.hasEnded(task))
-                .anyMatch(task -> EngineJson.write(task.at("/Spec/Networks")).contains(id));
+    private static boolean isAttached(JsonNode template, String id) {
+        return template.path("Networks").findValuesAsString("Target").contains(id);
     }
 
     private Optional<String> findService(Predicate<ObjectNode> predicate) {
         return store.list("services").stream()
                 .filter(predicate)
-                .map(service -> service.path("Spec").path("Name").asString(""))
+                .map(FakeStore::idOf)
                 .findFirst();
     }
 

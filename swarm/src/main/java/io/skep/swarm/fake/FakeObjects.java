@@ -1,9 +1,11 @@
 package io.skep.swarm.fake;
 
 import io.skep.swarm.engineapi.EngineJson;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,35 +44,54 @@ final class FakeObjects {
         if (parts.length == 1) {
             return list(kind, EngineJson.parse(query.getOrDefault("filters", "{}")));
         }
-        Optional<FakeResponse> invalid = kind.equals("services") ? FakeServices.validate(body) : Optional.empty();
-        if (invalid.isPresent()) {
-            return invalid.get();
-        }
-        JsonNode spec = kind.equals("services") ? FakeServices.normalize(body) : body;
         if (parts[1].equals("create")) {
-            return create(kind, (ObjectNode) spec);
+            return withValidSpec(kind, body, spec -> create(kind, spec));
         }
         ObjectNode found = store.find(kind, parts[1]).orElse(null);
         if (found == null) {
-            return FakeResponse.notFound(kind + " " + parts[1]);
+            return FakeResponse.notFound(singular(kind) + " " + parts[1]);
         }
         if (parts.length == 3 && parts[2].equals("logs")) {
             return logs.handle(found, query);
         }
-        String objectId = FakeStore.idOf(found);
         return switch (method) {
             case "GET" -> FakeResponse.ok(found);
-            case "DELETE" -> remove(kind, objectId, found, query.containsKey("force"));
-            default -> {
-                if (kind.equals("nodes")) {
-                    raft.markDirty(objectId);
-                }
-                yield store.updateSpec(kind, objectId, query.getOrDefault("version", ""), spec);
-            }
+            case "DELETE" ->
+                removalError(kind, found, query.getOrDefault("force", "").equals("true"))
+                        .orElseGet(() -> remove(kind, found));
+            default ->
+                withValidSpec(
+                        kind,
+                        body,
+                        spec -> updateError(kind, found, spec).orElseGet(() -> update(kind, found, query, spec)));
         };
     }
 
+    private static String singular(String kind) {
+        return kind.substring(0, kind.length() - 1);
+    }
+
+    private FakeResponse withValidSpec(String kind, JsonNode body, Function<ObjectNode, FakeResponse> action) {
+        if (kind.equals("services")) {
+            JsonNode spec = FakeServices.normalize(body);
+            return FakeServices.validate(spec)
+                    .or(() -> FakeServices.resolve(spec, store))
+                    .orElseGet(() -> action.apply((ObjectNode) spec));
+        }
+        return action.apply((ObjectNode) body);
+    }
+
     private FakeResponse list(String kind, JsonNode filters) {
+        for (String filtered : List.of("service", "node")) {
+            for (int index = 0; index < filters.path(filtered).size(); index++) {
+                String name = filters.path(filtered).path(index).asString();
+                Optional<ObjectNode> found = store.find(filtered + "s", name);
+                if (found.isEmpty()) {
+                    return FakeResponse.notFound(filtered + " " + name);
+                }
+                ((ArrayNode) filters.path(filtered)).set(index, FakeStore.idOf(found.get()));
+            }
+        }
         ArrayNode list = EngineJson.array();
         store.candidates(kind, filters).stream()
                 .filter(object -> matches(object, filters))
@@ -93,7 +114,9 @@ final class FakeObjects {
                 case "service" -> accepted.contains(FakeTasks.serviceOf(object));
                 case "role" -> accepted.contains(object.at("/Spec/Role").asString(""));
                 // A manager matches networks by their full names, regardless of what the API reference says.
-                case "name" -> accepted.contains(object.path("Name").asString(""));
+                case "name" ->
+                    accepted.contains(object.path("Name")
+                            .asString(object.path(FakeTasks.NAME_PREFIX).asString("")));
                 case "label" -> accepted.stream().allMatch(label -> hasLabel(object.path("Labels"), label));
                 case "_up-to-date" ->
                     store.findById("services", FakeTasks.serviceOf(object))
@@ -114,7 +137,22 @@ final class FakeObjects {
     FakeResponse create(String kind, ObjectNode body) {
         String name = body.path("Name").asString("");
         if (store.find(kind, name).isPresent()) {
-            return FakeResponse.error(409, "name conflicts with an existing object: " + name + " already in use");
+            return switch (kind) {
+                case "networks" -> FakeResponse.error(409, "network with name " + name + " already exists");
+                case "services" ->
+                    FakeResponse.rpcError(
+                            "AlreadyExists",
+                            "name conflicts with an existing object: service " + name + " already exists");
+                default -> FakeResponse.rpcError("AlreadyExists", singular(kind) + " " + name + " already exists");
+            };
+        }
+        if (body.has("Data") && !body.has("Driver")) {
+            int size = Base64.getDecoder().decode(body.path("Data").asString("")).length;
+            int limit = kind.equals("secrets") ? 500 * 1024 : 1000 * 1024;
+            if (size == 0 || size >= limit) {
+                return FakeResponse.invalid(
+                        singular(kind) + " data must be larger than 0 and less than " + limit + " bytes");
+            }
         }
         if (kind.equals("networks")) {
             return networks.create(kind + swarmKey, body);
@@ -131,27 +169,77 @@ final class FakeObjects {
                 201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
     }
 
-    private FakeResponse remove(String kind, String objectId, ObjectNode found, boolean force) {
-        boolean ready = found.path("Status").path("State").asString("").equals("ready");
-        if (kind.equals("nodes") && ready && !force) {
-            return FakeResponse.error(
-                    400,
-                    "rpc error: code = FailedPrecondition desc = node " + objectId
-                            + " is not down and can't be removed");
+    private Optional<FakeResponse> updateError(String kind, JsonNode object, JsonNode spec) {
+        JsonNode current = object.path("Spec");
+        boolean renames = !FakeStore.nameOf(spec).equals(FakeStore.nameOf(current));
+        return switch (kind) {
+            case "nodes" ->
+                current.path("Role").asString("").equals("manager")
+                                && spec.path("Role").asString("").equals("worker")
+                        ? raft.demotionError(FakeStore.idOf(object))
+                        : Optional.empty();
+            case "services" ->
+                modeOf(spec).equals(modeOf(current)) && !renames
+                        ? Optional.empty()
+                        : Optional.of(FakeResponse.rpcError(
+                                "Unimplemented",
+                                renames ? "renaming services is not supported" : "service mode change is not allowed"));
+            default ->
+                renames || (spec.has("Data") && !spec.path("Data").equals(current.path("Data")))
+                        ? Optional.of(FakeResponse.invalid("only updates to Labels are allowed"))
+                        : Optional.empty();
+        };
+    }
+
+    private static String modeOf(JsonNode spec) {
+        return spec.path("Mode").propertyNames().stream().findFirst().orElse("Replicated");
+    }
+
+    private FakeResponse update(String kind, JsonNode object, Map<String, String> query, JsonNode spec) {
+        String id = FakeStore.idOf(object);
+        boolean rollsBack = query.getOrDefault("rollback", "").equals("previous");
+        if (rollsBack && !object.has("PreviousSpec")) {
+            return FakeResponse.failedPrecondition("service " + id + " does not have a previous spec");
         }
-        Optional<FakeResponse> inUseError =
-                kind.equals("networks") ? networks.removalError(objectId, found) : Optional.empty();
-        if (inUseError.isPresent()) {
-            return inUseError.get();
+        if (kind.equals("nodes")) {
+            raft.markDirty(id);
         }
-        Optional<String> usingService = FakeContentUsage.findServiceUsing(store.list("services"), kind, objectId);
-        if (usingService.isPresent()) {
-            return FakeResponse.error(
-                    400,
-                    "rpc error: code = InvalidArgument desc = " + kind.replaceFirst("s$", "") + " '"
-                            + found.path("Spec").path("Name").asString("")
-                            + "' is in use by the following service: " + usingService.get());
+        return store.update(kind, object, query, stored -> {
+            if (rollsBack) {
+                FakeUpdates.rollBack(stored, "manually requested rollback");
+            } else if (kind.equals("services")) {
+                FakeUpdates.setSpec(stored, spec);
+            } else {
+                stored.set("Spec", spec);
+            }
+        });
+    }
+
+    private Optional<FakeResponse> removalError(String kind, JsonNode object, boolean force) {
+        String id = FakeStore.idOf(object);
+        if (kind.equals("networks")) {
+            return networks.removalError(id, object);
+        } else if (kind.equals("nodes") && FakeRaft.isManager(object)) {
+            return Optional.of(FakeResponse.failedPrecondition("node " + id + " is a cluster manager and is a member of"
+                    + " the raft cluster. It must be demoted to worker before removal"));
+        } else if (kind.equals("nodes") && FakeTasks.state(object).equals("ready") && !force) {
+            return Optional.of(FakeResponse.failedPrecondition("node " + id + " is not down and can't be removed"));
+        } else if (!kind.equals("secrets") && !kind.equals("configs")) {
+            return Optional.empty();
         }
+        List<String> users = store.list("services").stream()
+                .filter(service -> FakeServices.uses(service, kind, id))
+                .map(FakeStore::nameOf)
+                .toList();
+        return users.isEmpty()
+                ? Optional.empty()
+                : Optional.of(FakeResponse.invalid(singular(kind) + " '" + FakeStore.nameOf(object)
+                        + "' is in use by the following " + (users.size() == 1 ? "service: " : "services: ")
+                        + String.join(", ", users)));
+    }
+
+    private FakeResponse remove(String kind, JsonNode object) {
+        String objectId = FakeStore.idOf(object);
         store.remove(kind, objectId);
         if (kind.equals("nodes")) {
             raft.forget(objectId);

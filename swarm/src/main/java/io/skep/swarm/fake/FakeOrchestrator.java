@@ -50,7 +50,7 @@ final class FakeOrchestrator {
         store.list("tasks").stream()
                 .filter(task ->
                         FakeTasks.isRunning(task) && FakeTasks.nodeOf(task).equals(nodeId))
-                .forEach(task -> tasks.setStatus(task, "shutdown", ""));
+                .forEach(task -> tasks.setStatus(task, "failed", "task: non-zero exit (137)"));
     }
 
     private void reconcile(String serviceId, Set<String> updatedNodes) {

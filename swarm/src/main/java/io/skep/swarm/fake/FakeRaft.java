@@ -17,9 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeRaft {
 
-    static final FakeResponse NO_LEADER = FakeResponse.error(
-            500,
-            "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.");
+    static final String NO_LEADER =
+            "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that"
+                    + " too few managers are online. Make sure more than half of the managers are online.";
 
     private final FakeStore store;
     private final Map<String, FakeEngine> engines;
@@ -27,6 +27,8 @@ final class FakeRaft {
     private final TreeSet<String> managers = new TreeSet<>();
     private String leader = "";
     private boolean membershipChanged = true;
+    private boolean hasServed;
+    private boolean deposed;
 
     /** Whether Raft has no working address for any manager. Workers then reach one only through a redirect. */
     private boolean addressesLost;
@@ -89,6 +91,14 @@ final class FakeRaft {
         return changed;
     }
 
+    /** Returns whether a leader was elected since the last call. The first one of a process was the leader before it. */
+    boolean pollElection() {
+        boolean elected = deposed;
+        deposed = false;
+        hasServed = true;
+        return elected;
+    }
+
     /** Updates the status of every dirty node, and elects a leader if necessary. */
     void refresh() {
         if (dirtyNodes.isEmpty()) {
@@ -105,6 +115,7 @@ final class FakeRaft {
                 node.ifPresent(storedNode -> storedNode.remove("ManagerStatus"));
             }
         }
+        deposed |= hasServed && (!managers.contains(leader) || !isReachable(leader) || !hasLeader());
         if (!managers.contains(leader) || !isReachable(leader)) {
             leader = managers.stream().filter(this::isReachable).findFirst().orElse("");
         }
@@ -156,11 +167,28 @@ final class FakeRaft {
 
     /** Returns whether the swarm would keep its quorum without the given node. */
     boolean hasQuorumWithout(String nodeId) {
-        long others = managers.stream()
-                .filter(manager -> !manager.equals(nodeId))
-                .filter(this::isReachable)
+        return !managers.contains(nodeId) || countReachableBeside(nodeId) > managers.size() / 2;
+    }
+
+    private long countReachableBeside(String nodeId) {
+        return managers.stream()
+                .filter(manager -> !manager.equals(nodeId) && isReachable(manager))
                 .count();
-        return !managers.contains(nodeId) || others > managers.size() / 2;
+    }
+
+    /** Returns the error for demoting a node with the role of a manager, or empty if it can be demoted. */
+    Optional<FakeResponse> demotionError(String nodeId) {
+        if (store.candidates("nodes", EngineJson.parse("{\"role\":[\"manager\"]}"))
+                        .size()
+                == 1) {
+            return Optional.of(FakeResponse.failedPrecondition("attempting to demote the last manager of the swarm"));
+        } else if (!managers.contains(nodeId)) {
+            return Optional.of(FakeResponse.rpcError("NotFound", "can't find manager in raft memberlist"));
+        }
+        return countReachableBeside(nodeId) > (managers.size() - 1) / 2
+                ? Optional.empty()
+                : Optional.of(FakeResponse.failedPrecondition(
+                        "can't remove member from the raft: this would result in a loss of quorum"));
     }
 
     /** Makes another reachable manager the leader, if there is one. */
@@ -170,6 +198,7 @@ final class FakeRaft {
                 .filter(this::isReachable)
                 .or(() -> managers.stream().filter(this::isReachable).findFirst())
                 .ifPresent(next -> {
+                    deposed |= !leader.equals(next);
                     leader = next;
                     managers.forEach(this::updateManagerStatus);
                 });

@@ -30,6 +30,30 @@ record FakeResponse(int status, String body, Charset charset, boolean truncated)
         return new FakeResponse(status, EngineJson.write(EngineJson.object().put("message", message)));
     }
 
+    /** Returns an error of the swarm's managers, with the status code that the engine gives its gRPC code. */
+    static FakeResponse rpcError(String code, String description) {
+        int status = switch (code) {
+            case "InvalidArgument", "FailedPrecondition" -> 400;
+            case "NotFound" -> 404;
+            case "AlreadyExists" -> 409;
+            case "Unimplemented" -> 501;
+            default -> 500;
+        };
+        return error(status, "rpc error: code = " + code + " desc = " + description);
+    }
+
+    static FakeResponse invalid(String description) {
+        return rpcError("InvalidArgument", description);
+    }
+
+    static FakeResponse failedPrecondition(String description) {
+        return rpcError("FailedPrecondition", description);
+    }
+
+    static FakeResponse outOfSequence() {
+        return rpcError("Unknown", "update out of sequence");
+    }
+
     static FakeResponse notFound(String subject) {
         return error(404, subject + " not found");
     }

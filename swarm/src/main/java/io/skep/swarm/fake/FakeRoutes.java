@@ -25,6 +25,14 @@ final class FakeRoutes {
             "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\""
                     + " to connect this node to swarm and try again.";
 
+    private static final String WORKER_MESSAGE =
+            "This node is not a swarm manager. Worker nodes can't be used to view or"
+                    + " modify cluster state. Please run this command on a manager node or promote the current node to a manager.";
+
+    private static final FakeResponse ALREADY_A_MEMBER = FakeResponse.error(
+            503,
+            "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and join another one.");
+
     private static final String DISTRIBUTION_PREFIX = "/distribution/";
 
     private static final Pattern VERSION_PREFIX = Pattern.compile("^/v[0-9.]+");
@@ -98,7 +106,7 @@ final class FakeRoutes {
             boolean hasLeader = currentSwarm.hasLeaderFor(member.nodeId());
             swarm.set("Cluster", hasLeader ? currentSwarm.description(false) : EngineJson.object());
             if (!hasLeader) {
-                swarm.put("Error", "rpc error: code = Unknown desc = The swarm does not have a leader.");
+                swarm.put("Error", FakeRaft.NO_LEADER);
             }
         }
         if (currentSwarm != null) {
@@ -132,7 +140,7 @@ final class FakeRoutes {
             return FakeResponse.ok(EngineJson.parse("\"" + member.nodeId() + "\""));
         }
         if (!member.state().equals("inactive")) {
-            return FakeResponse.error(503, "This node is already part of a swarm.");
+            return ALREADY_A_MEMBER;
         }
         FakeSwarm newSwarm = swarms.initSwarm((ObjectNode) body.deepCopy());
         member.setAdvertiseAddress(body.path("AdvertiseAddr").asString(engine.address()));
@@ -142,13 +150,15 @@ final class FakeRoutes {
 
     private FakeResponse join(JsonNode body) {
         if (!member.state().equals("inactive")) {
-            return FakeResponse.error(503, "This node is already part of a swarm.");
+            return ALREADY_A_MEMBER;
         }
         FakeSwarm targetSwarm = swarms.findByToken(
                 body.path("JoinToken").asString(""),
                 member.applyNat(body.path("RemoteAddrs").path(0).asString("")));
         if (targetSwarm == null) {
-            return FakeResponse.error(400, "invalid join token");
+            return body.path("JoinToken").asString("").startsWith("SWMTKN-")
+                    ? FakeResponse.invalid("A valid join token is necessary to join this cluster")
+                    : FakeResponse.error(500, "invalid join token");
         }
         if (!targetSwarm.areManagersReachableFrom(engine)) {
             return FakeResponse.error(
@@ -174,8 +184,11 @@ final class FakeRoutes {
         if (!member.state().equals("locked")) {
             return FakeResponse.error(409, "swarm is not locked");
         }
-        if (!member.unlock(body.path("UnlockKey").asString(""))) {
-            return FakeResponse.error(400, "swarm could not be unlocked: invalid key provided");
+        String key = body.path("UnlockKey").asString("");
+        if (!key.startsWith("SWMKEY-1-")) {
+            return FakeResponse.error(400, "invalid key string");
+        } else if (!member.unlock(key)) {
+            return FakeResponse.error(401, "swarm could not be unlocked: invalid key provided");
         }
         // The engine answers only once the swarm has a leader, so without one the request times out.
         FakeSwarm currentSwarm = member.swarm();
@@ -186,14 +199,18 @@ final class FakeRoutes {
 
     private FakeResponse leave(boolean force) {
         FakeSwarm currentSwarm = member.swarm();
-        if (member.state().equals("locked") && !force) {
+        if (member.state().equals("inactive")) {
+            return FakeResponse.error(503, "This node is not part of a swarm");
+        } else if (member.state().equals("locked") && !force) {
             return FakeResponse.error(
                     503,
                     "Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.");
         }
         if (currentSwarm != null && currentSwarm.isManager(member.nodeId()) && !force) {
             return FakeResponse.error(
-                    503, "You are attempting to leave the swarm on a node that is participating as a manager.");
+                    503,
+                    "You are attempting to leave the swarm on a node that is participating as a manager. "
+                            + "Use `--force` to suppress this message.");
         }
         member.leave();
         return FakeResponse.empty();
@@ -206,20 +223,25 @@ final class FakeRoutes {
         if (local.isPresent()) {
             return local.get();
         }
-        if (path.startsWith("/networks") && (currentSwarm == null || !currentSwarm.isManager(member.nodeId()))) {
-            // A worker has a swarm network only while it runs a task on that network.
-            return FakeResponse.notFound("network");
+        boolean serves = currentSwarm != null
+                && member.knowsNodeId()
+                && currentSwarm.isManager(member.nodeId())
+                && currentSwarm.hasLeaderFor(member.nodeId());
+        if (path.startsWith("/networks") && !method.equals("POST") && !serves) {
+            // An engine that cannot ask the swarm shows only its own networks, and no error.
+            return path.equals("/networks")
+                    ? FakeResponse.ok(EngineJson.array())
+                    : FakeResponse.notFound("network " + path.substring("/networks/".length()));
         }
         if (currentSwarm == null || !currentSwarm.isManager(member.nodeId()) || !member.knowsNodeId()) {
             if (method.equals("GET") && path.equals("/volumes")) {
                 // Any engine lists its local volumes. A simulated one runs no containers, so it has none.
                 return FakeResponse.ok(EngineJson.object());
             }
-            return FakeResponse.error(503, member.error().isEmpty() ? NOT_A_MANAGER_MESSAGE : member.error());
+            String role = currentSwarm == null ? NOT_A_MANAGER_MESSAGE : WORKER_MESSAGE;
+            return FakeResponse.error(503, member.error().isEmpty() ? role : member.error());
         }
-        return currentSwarm.hasLeaderFor(member.nodeId())
-                ? currentSwarm.handle(method, path, query, body)
-                : FakeRaft.NO_LEADER;
+        return serves ? currentSwarm.handle(method, path, query, body) : FakeResponse.error(500, FakeRaft.NO_LEADER);
     }
 
     private static Map<String, String> parseQuery(String text) {

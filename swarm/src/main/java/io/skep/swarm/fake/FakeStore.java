@@ -3,11 +3,13 @@ package io.skep.swarm.fake;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,12 +39,15 @@ final class FakeStore {
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 
     private final Map<String, SortedMap<String, ObjectNode>> tasksByService = new HashMap<>();
+    private final Map<String, ObjectNode> byKindAndName = new HashMap<>();
+    private final Map<String, Set<String>> servicesByTaskName = new HashMap<>();
     private final FakeLoad load = new FakeLoad();
     private final Set<String> updatedNodes = new HashSet<>();
     private final SortedSet<String> changedServices = new TreeSet<>();
     private final SimulationStore storage;
     private final String prefix;
     private int revision;
+    private long reads;
 
     /** Creates a store with the objects that were saved under the given key prefix. */
     FakeStore(SortedMap<String, String> saved, SimulationStore storage, String prefix) {
@@ -65,6 +70,19 @@ final class FakeStore {
         return revision;
     }
 
+    /** Returns how many objects the store has handed out, which measures the work of the simulation. */
+    long reads() {
+        return reads;
+    }
+
+    static String nameOf(JsonNode object) {
+        return object.path("Name").asString(object.path("Spec").path("Name").asString(""));
+    }
+
+    private static String nameKey(String kind, String name) {
+        return kind + "/" + name.toLowerCase(Locale.ROOT);
+    }
+
     static String idOf(JsonNode object) {
         return object.path("ID").asString(object.path("Id").asString(""));
     }
@@ -78,7 +96,12 @@ final class FakeStore {
     }
 
     List<ObjectNode> list(String kind) {
-        return new ArrayList<>(objectsOfKind(kind).values());
+        return copyOf(objectsOfKind(kind).values());
+    }
+
+    private List<ObjectNode> copyOf(Collection<ObjectNode> found) {
+        reads += found.size();
+        return new ArrayList<>(found);
     }
 
     /** Returns a superset of the objects of a kind that match a request's filters, in the order of {@link #list}. */
@@ -88,12 +111,17 @@ final class FakeStore {
         if (kind.equals("tasks") && filters.path("service").size() == 1) {
             return tasksOf(filters.path("service").path(0).asString(""));
         }
-        return forManagers ? new ArrayList<>(managers.values()) : list(kind);
+        if (kind.equals("tasks") && filters.path("name").size() == 1) {
+            return servicesByTaskName.getOrDefault(filters.at("/name/0").asString(""), Set.of()).stream()
+                    .flatMap(serviceId -> tasksOf(serviceId).stream())
+                    .toList();
+        }
+        return forManagers ? copyOf(managers.values()) : list(kind);
     }
 
     /** Returns the tasks of a service, oldest first. */
     List<ObjectNode> tasksOf(String serviceId) {
-        return new ArrayList<>(tasksByService
+        return copyOf(tasksByService
                 .getOrDefault(serviceId, Collections.emptySortedMap())
                 .values());
     }
@@ -127,19 +155,13 @@ final class FakeStore {
     }
 
     Optional<ObjectNode> findById(String kind, String id) {
+        reads++;
         return Optional.ofNullable(objectsOfKind(kind).get(id));
     }
 
-    /** Finds an object by ID, or else by name. */
+    /** Finds an object by ID, or else by name, whatever its case. */
     Optional<ObjectNode> find(String kind, String id) {
-        ObjectNode byId = objectsOfKind(kind).get(id);
-        if (byId != null || kind.equals("nodes")) {
-            return Optional.ofNullable(byId);
-        }
-        return objectsOfKind(kind).values().stream()
-                .filter(object -> object.path("Name").asString("").equals(id)
-                        || object.path("Spec").path("Name").asString("").equals(id))
-                .findFirst();
+        return findById(kind, id).or(() -> Optional.ofNullable(byKindAndName.get(nameKey(kind, id))));
     }
 
     void update(String kind, String id, Consumer<ObjectNode> change) {
@@ -149,17 +171,12 @@ final class FakeStore {
         commit(kind, object);
     }
 
-    FakeResponse updateSpec(String kind, String id, String version, JsonNode spec) {
-        ObjectNode object = find(kind, id).orElseThrow();
-        if (!object.path("Version").path("Index").asString("").equals(version)) {
-            return FakeResponse.error(500, "rpc error: code = Unknown desc = update out of sequence");
+    /** Changes an object for a request, unless that is based on another version. */
+    FakeResponse update(String kind, JsonNode object, Map<String, String> query, Consumer<ObjectNode> change) {
+        if (!object.at("/Version/Index").asString("").equals(query.get("version"))) {
+            return FakeResponse.outOfSequence();
         }
-        if (kind.equals("services")) {
-            FakeUpdates.setSpec(object, spec);
-        } else {
-            object.set("Spec", spec);
-        }
-        commit(kind, object);
+        update(kind, idOf(object), change);
         return FakeResponse.empty();
     }
 
@@ -181,11 +198,17 @@ final class FakeStore {
     }
 
     private void index(String kind, ObjectNode object) {
+        if (!nameOf(object).isEmpty()) {
+            byKindAndName.put(nameKey(kind, nameOf(object)), object);
+        }
         if (kind.equals("tasks")) {
             String serviceId = object.path("ServiceID").asString("");
             tasksByService
                     .computeIfAbsent(serviceId, _ -> new TreeMap<>(OLDEST_FIRST))
                     .put(idOf(object), object);
+            servicesByTaskName
+                    .computeIfAbsent(object.path(FakeTasks.NAME_PREFIX).asString(""), _ -> new TreeSet<>())
+                    .add(serviceId);
             load.update(object);
             changedServices.add(serviceId);
         } else if (kind.equals("services")) {
@@ -199,6 +222,7 @@ final class FakeStore {
     }
 
     private void unindex(String kind, ObjectNode object) {
+        byKindAndName.remove(nameKey(kind, nameOf(object)));
         if (kind.equals("tasks")) {
             tasksByService.computeIfPresent(FakeTasks.serviceOf(object), (_, tasks) -> {
                 tasks.remove(idOf(object));

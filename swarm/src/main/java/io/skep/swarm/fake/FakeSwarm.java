@@ -91,6 +91,11 @@ public final class FakeSwarm {
         return store.revision();
     }
 
+    /** Returns how many objects the simulation has gone through so far, which is what its time grows with. */
+    public synchronized long work() {
+        return store.reads();
+    }
+
     /** Returns whether the swarm would keep its quorum without the given node. */
     public synchronized boolean spares(String nodeId) {
         raft.refresh();
@@ -336,7 +341,7 @@ public final class FakeSwarm {
     synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {
         raft.refresh();
         if (!raft.hasLeader()) {
-            return FakeRaft.NO_LEADER;
+            return FakeResponse.error(500, FakeRaft.NO_LEADER);
         }
         reconcile();
         FakeResponse response = route(method, path, query, body);
@@ -357,6 +362,11 @@ public final class FakeSwarm {
             store.list("nodes").stream()
                     .filter(node -> !node.path("Description").has("Platform"))
                     .forEach(node -> describe(FakeStore.idOf(node)));
+        }
+        if (raft.pollElection()) {
+            store.list("services").stream()
+                    .filter(service -> service.has("JobStatus"))
+                    .forEach(job -> store.save("services", FakeJobs.markDue(job)));
         }
         orchestrator.reconcile(nodesChanged);
     }

@@ -25,6 +25,9 @@ final class FakeTasks {
     /** The swarm keeps this with each task, although its API does not show it. */
     static final String ENDPOINT = "EndpointSpec";
 
+    /** The beginning of a task's name: the name of its service, and a dot. The API filters by it, but does not show it. */
+    static final String NAME_PREFIX = "NamePrefix";
+
     /** Counts the updates of a service. A task has the value from the time of its creation. */
     static final String SPEC_VERSION = "SpecVersion";
 
@@ -87,6 +90,7 @@ final class FakeTasks {
             task.put("NodeID", nodeId);
         }
         JsonNode spec = service.path("Spec");
+        task.put(NAME_PREFIX, FakeStore.nameOf(service) + ".");
         task.set("Spec", spec.path("TaskTemplate").deepCopy());
         task.set(ENDPOINT, spec.path(ENDPOINT) instanceof ObjectNode own ? own.deepCopy() : EngineJson.object());
         task.put(SPEC_VERSION, service.path(SPEC_VERSION).asInt(0));
@@ -123,9 +127,8 @@ final class FakeTasks {
         if (!place(task) || !isReady(nodeOf(task))) {
             return false;
         }
-        String image = task.at("/Spec/ContainerSpec/Image").asString("");
-        String outcome =
-                isBuiltButNotLoaded(image, nodeOf(task)) ? "rejected" : stateByImage.getOrDefault(image, goalOf(task));
+        String image = imageOf(task);
+        String outcome = outcomeOf(task);
         switch (outcome) {
             case "rejected" -> setStatus(task, outcome, "No such image: " + image);
             case "failed" -> {
@@ -135,6 +138,16 @@ final class FakeTasks {
             default -> setStatus(task, outcome, "");
         }
         return hasEnded(task);
+    }
+
+    private String outcomeOf(JsonNode task) {
+        return isBuiltButNotLoaded(imageOf(task), nodeOf(task))
+                ? "rejected"
+                : stateByImage.getOrDefault(imageOf(task), goalOf(task));
+    }
+
+    private static String imageOf(JsonNode task) {
+        return task.at("/Spec/ContainerSpec/Image").asString("");
     }
 
     /** Tells a task to stop, and lets its node do so. */
@@ -171,7 +184,10 @@ final class FakeTasks {
         boolean sameSpec =
                 next.path(SPEC_VERSION).asInt(0) == task.path(SPEC_VERSION).asInt(0);
         desire(next.put(RESTARTS, 1 + (sameSpec ? task.path(RESTARTS).asInt(0) : 0)), "ready");
-        place(next);
+        // A node fetches the image during the restart delay.
+        if (place(next) && outcomeOf(next).equals("rejected")) {
+            setStatus(next, "rejected", "No such image: " + imageOf(next));
+        }
         return Optional.of(next);
     }
 

@@ -4,7 +4,6 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 import java.util.Optional;
@@ -36,7 +35,7 @@ final class Ingress {
                                 + address,
                         false);
             }
-            manager.delete(ApiPath.to("/networks", Networks.id(existing.get())));
+            NetworkRemover.delete(manager, Networks.id(existing.get()), true);
             return Optional.of(Networks.id(existing.get()));
         });
         if (removedId.isPresent()) {

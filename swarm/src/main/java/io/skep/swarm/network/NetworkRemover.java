@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,6 +30,8 @@ final class NetworkRemover {
      * The timeout for removing a network that services were just detached from. It is long because their rolling
      * updates may be slow.
      */
+    private static final Pattern SERVICE_ID = Pattern.compile("(?:by|because) service (\\w+)");
+
     private static final Duration ROLLING_UPDATE_TIMEOUT = Duration.ofHours(1);
 
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
@@ -79,28 +83,39 @@ final class NetworkRemover {
         for (ObjectNode network : networks) {
             String id = Networks.id(network);
             if (shouldRemove.test(id)) {
-                try {
-                    manager.delete(ApiPath.to("/networks", id));
-                    removed.add(id);
-                } catch (EngineError error) {
-                    throw classifyError(error, detached);
-                }
+                delete(manager, id, detached);
+                removed.add(id);
             }
         }
         return removed;
+    }
+
+    /** Deletes a network. {@code detached} says that no service is about to leave it. */
+    static void delete(EngineApi manager, String id, boolean detached) throws RemoteException, InterruptedException {
+        try {
+            manager.delete(ApiPath.to("/networks", id));
+        } catch (EngineError error) {
+            throw classifyError(manager, error, detached);
+        }
     }
 
     /**
      * Decides whether a failed removal can be retried. Tasks that are shutting down use a network briefly, but an
      * unmanaged service may use it indefinitely.
      */
-    private static RemoteException classifyError(EngineError error, boolean detached) {
+    private static RemoteException classifyError(EngineApi manager, EngineError error, boolean detached)
+            throws RemoteException, InterruptedException {
         boolean inUse = error.engineMessage().contains("in use")
                 || error.engineMessage().contains("active endpoints");
-        return inUse
-                ? new RemoteException(
-                        ErrorText.of(error), !detached || !error.engineMessage().contains("by service"), error)
-                : error;
+        // The engine gives only the ID of the service that is in the way.
+        Matcher service = SERVICE_ID.matcher(error.engineMessage());
+        if (!service.find()) {
+            return inUse ? new RemoteException(ErrorText.of(error), true, error) : error;
+        }
+        String name = manager.find(ApiPath.to("/services", service.group(1)))
+                .map(found -> found.at("/Spec/Name").asString(""))
+                .orElse(service.group(1));
+        return new RemoteException(ErrorText.of(error).replace(service.group(1), name), inUse && !detached, error);
     }
 
     /**

@@ -11,9 +11,11 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.spec.Services;
+import io.skep.swarm.service.spec.TaskSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Removes a managed service and waits until all its tasks have stopped, so that the resources it used are released. */
@@ -71,10 +73,17 @@ public record RemoveService(Address address) implements Step {
         return Optional.of(id);
     }
 
-    private static Optional<Boolean> checkTasksStopped(EngineApi manager, String id)
+    private Optional<Boolean> checkTasksStopped(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        boolean hasActiveTasks = Services.allTasks(manager, id).stream()
-                .anyMatch(task -> !task.nodeId().isEmpty() && !TERMINAL_STATES.contains(task.state()));
+        Set<String> busyNodes = Services.allTasks(manager, ObjectNames.dockerName(address), id).stream()
+                .filter(task -> !TERMINAL_STATES.contains(task.state()))
+                .map(TaskSnapshot::nodeId)
+                .collect(Collectors.toSet());
+        // The swarm lists the tasks of a node that is down as running until the node returns.
+        boolean hasActiveTasks = !busyNodes.isEmpty()
+                && manager.list(ApiPath.to("/nodes")).stream()
+                        .anyMatch(node -> busyNodes.contains(node.path("ID").asString(""))
+                                && !node.at("/Status/State").asString("").equals("down"));
         return hasActiveTasks ? Optional.empty() : Optional.of(true);
     }
 }

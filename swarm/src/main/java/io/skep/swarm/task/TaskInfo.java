@@ -53,9 +53,14 @@ public record TaskInfo(
         return state.equals("running");
     }
 
+    /** Returns whether the swarm wants the task shut down or removed. */
+    public boolean isUnwanted() {
+        return TERMINAL_DESIRED_STATES.contains(desiredState);
+    }
+
     /** Returns whether the task is not running and the swarm wants it shut down or removed. */
     public boolean isFinished() {
-        return TERMINAL_DESIRED_STATES.contains(desiredState) && !isRunning();
+        return isUnwanted() && !isRunning();
     }
 
     /** Returns whether the task failed, was rejected or was orphaned. */

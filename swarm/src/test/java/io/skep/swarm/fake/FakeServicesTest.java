@@ -47,6 +47,6 @@ class FakeServicesTest {
     }
 
     private static JsonNode spec(String container) {
-        return EngineJson.parse("{\"TaskTemplate\":{\"ContainerSpec\":" + container + "}}");
+        return EngineJson.parse("{\"Name\":\"web\",\"TaskTemplate\":{\"ContainerSpec\":" + container + "}}");
     }
 }

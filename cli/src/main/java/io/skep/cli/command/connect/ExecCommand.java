@@ -123,7 +123,8 @@ public final class ExecCommand implements Callable<Integer> {
         SortedSet<Address> hostFilter = hostNames.isEmpty() ? new TreeSet<>() : selectHosts(access);
         return new TaskFilter(new TreeSet<>(List.of(name)), hostFilter)
                 .apply(listing.tasks()).stream()
-                        .filter(TaskInfo::isRunning)
+                        // The tasks of a node that is down are still listed as running, but are no longer meant to.
+                        .filter(task -> task.isRunning() && !task.isUnwanted())
                         .filter(task -> !task.containerId().isEmpty())
                         .findFirst()
                         .orElseThrow(() -> new UserError("Service " + name + " has no running task"

@@ -26,13 +26,13 @@ public final class Services {
     }
 
     /**
-     * Returns all tasks of a service, including its history. The tasks are filtered locally, because the engine rejects
-     * a filter that names a removed service.
+     * Returns all tasks of a service, including its history. They are found by the prefix of their names, because the
+     * engine rejects a filter on a service that was removed.
      */
-    public static List<TaskSnapshot> allTasks(EngineReader manager, String id)
+    public static List<TaskSnapshot> allTasks(EngineReader manager, String name, String id)
             throws RemoteException, InterruptedException {
         List<TaskSnapshot> tasks = new ArrayList<>();
-        for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
+        for (ObjectNode task : manager.list(ApiPath.to("/tasks").withFilters(Map.of("name", List.of(name + "."))))) {
             if (task.path("ServiceID").asString("").equals(id)) {
                 tasks.add(TaskSnapshot.of(task));
             }

@@ -219,6 +219,17 @@ class ServiceLifecycleTest {
     }
 
     @Test
+    void a_removal_does_not_wait_for_tasks_on_a_node_that_is_down() throws Exception {
+        Fleet fleet = fleet();
+        fleet.context.run(create(spec(3)));
+        fleet.engine("b").silence();
+        fleet.context.run(type.deleteSteps(new Change.Delete(WEB, spec(3), "gone"), new FakePlanContext()));
+        assertThat(fleet.swarmOf("a").objects("tasks"))
+                .extracting(task -> task.at("/Status/State").asString())
+                .containsExactly("running");
+    }
+
+    @Test
     void writes_networks_by_id_and_reads_them_by_name() throws Exception {
         Fleet fleet = fleet();
         Address net = Address.of("network", "showcase");
