@@ -270,7 +270,10 @@ public final class FakeEngine implements Connection {
         if (line.contains("netns/ingress_sbox")) {
             return Optional.of(new CommandResult(1, "", "nsenter: No such file or directory\n"));
         }
-        if (line.equals("uname -m")) {
+        if (line.equals("cat /proc/net/udp /proc/net/udp6")) {
+            return Optional.of(
+                    answers.getOrDefault(line, new CommandResult(0, "1: 00000000:1F0A 00000000:0000 07\n", "")));
+        } else if (line.equals("uname -m")) {
             return Optional.of(answers.getOrDefault(line, new CommandResult(0, "x86_64\n", "")));
         } else if (line.equals("ip -o addr show")) {
             return Optional.of(new CommandResult(0, "2: eth0    inet " + address + "/24 scope global eth0\n", ""));

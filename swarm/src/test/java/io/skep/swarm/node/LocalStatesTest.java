@@ -21,6 +21,7 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.LeaveSwarm;
+import io.skep.swarm.node.membership.NetworkAgent;
 import io.skep.swarm.node.membership.RotateJoinTokens;
 import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
@@ -318,6 +319,45 @@ class LocalStatesTest {
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new UnlockNode(B))))
                 .hasMessageContaining("b: the node did not become ready and reachable");
+    }
+
+    @Test
+    void an_engine_without_overlay_networking_after_the_unlock_is_restarted_and_unlocked_again() throws Exception {
+        Fleet fleet = withLockedManagerWithoutGossip();
+        fleet.engine("b").answers(NetworkAgent.RESTART_ENGINE, () -> {
+            fleet.engine("b").restart();
+            fleet.engine("b").answers(NetworkAgent.LIST_SOCKETS, socketOn("1F0A"));
+        });
+
+        fleet.context.run(List.of(new UnlockNode(B)));
+
+        assertThat(fleet.engine("b").commands()).containsOnlyOnce(NetworkAgent.RESTART_ENGINE.line());
+        assertThat(fleet.engine("b").writes())
+                .filteredOn("POST /swarm/unlock"::equals)
+                .hasSize(2);
+    }
+
+    @Test
+    void an_engine_without_overlay_networking_is_left_to_the_user_if_the_quorum_needs_it() throws Exception {
+        Fleet fleet = withLockedManagerWithoutGossip();
+        fleet.engine("b").answers(NetworkAgent.LIST_SOCKETS, fleet.engine("c")::silence);
+        fleet.engine("b").answers(NetworkAgent.LIST_SOCKETS, socketOn("0044"));
+
+        assertThatThrownBy(() -> fleet.context.run(List.of(new UnlockNode(B))))
+                .hasMessageContaining("b: the engine did not start its overlay networking");
+        assertThat(fleet.engine("b").commands()).doesNotContain(NetworkAgent.RESTART_ENGINE.line());
+    }
+
+    private static Fleet withLockedManagerWithoutGossip() throws Exception {
+        Fleet fleet = autolocked();
+        fleet.engine("b").restart();
+        fleet.engine("b").answers(NetworkAgent.LIST_SOCKETS, socketOn("0044"));
+        return fleet;
+    }
+
+    private static CommandResult socketOn(String port) {
+        return new CommandResult(
+                0, "  sl  local_address rem_address\n 2624: 00000000:" + port + " 00000000:1F0A 07\n", "");
     }
 
     private static void replace(Fleet fleet, Address node, Entries spec) throws Exception {

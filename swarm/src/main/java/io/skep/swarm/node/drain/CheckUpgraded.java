@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.node.membership.NetworkAgent;
 import io.skep.swarm.node.membership.OverlayProbe;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
@@ -87,6 +88,9 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                     address.label() + ": the services did not recover",
                     () -> findProblem(context, id).isEmpty() ? Optional.of(true) : Optional.empty());
         } catch (RemoteException timeout) {
+            if (NetworkAgent.isMissing(context, address)) {
+                throw NetworkAgent.missingError(address);
+            }
             throw findProblem(context, id)
                     .map(problem -> new RemoteException(
                             "after the engine restart on " + address.label() + ", " + problem + ADVICE, false, timeout))

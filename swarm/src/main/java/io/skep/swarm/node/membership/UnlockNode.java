@@ -13,17 +13,19 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Unlocks a manager whose engine restarted in an autolocked swarm, and waits until the other managers can reach it.
  * Tries the key that the user supplied first, then the key from another manager. Sends no key if the node is not
- * locked.
+ * locked. Starts over if the engine comes back without its {@link NetworkAgent}.
  */
 public record UnlockNode(Address address) implements Step {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_RESTARTS = 4;
 
     @Override
     public Address target() {
@@ -38,6 +40,28 @@ public record UnlockNode(Address address) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
+        boolean unlocked = unlockIfLocked(context);
+        Entries outputs = awaitReady(context, id);
+        for (int restarts = 0; unlocked && NetworkAgent.isMissing(context, address); restarts++) {
+            if (restarts == MAX_RESTARTS || !restartEngine(context, id)) {
+                throw NetworkAgent.missingError(address);
+            }
+            unlocked = unlockIfLocked(context);
+            outputs = awaitReady(context, id);
+        }
+        return outputs;
+    }
+
+    /** Restarts the engine, unless the quorum needs it. A swarm's only manager was unlocked with the user's key. */
+    private boolean restartEngine(ApplyContext context, String id) throws RemoteException, InterruptedException {
+        if (!Quorum.read(context, id).toleratesOutage()) {
+            return false;
+        }
+        context.progress("restarting the engine, which did not start its overlay networking when it was unlocked");
+        return context.connect(target()).run(NetworkAgent.RESTART_ENGINE).isSuccess();
+    }
+
+    private boolean unlockIfLocked(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
         Membership before = context.poll(
                 TIMEOUT,
@@ -47,6 +71,10 @@ public record UnlockNode(Address address) implements Step {
         if (before.isLocked()) {
             unlock(context, engine);
         }
+        return before.isLocked();
+    }
+
+    private Entries awaitReady(ApplyContext context, String id) throws RemoteException, InterruptedException {
         return context.poll(
                 TIMEOUT,
                 address.label() + ": the node did not become ready and reachable",

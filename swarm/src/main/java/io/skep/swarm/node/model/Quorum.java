@@ -26,6 +26,11 @@ public record Quorum(int remaining, int reachable, boolean departingIsManager) {
         return reachable > remaining / 2;
     }
 
+    /** Returns whether the node may be unavailable for a while: the others have a quorum, or it is the only manager. */
+    public boolean toleratesOutage() {
+        return !departingIsManager || isLastManager() || reachable > (remaining + 1) / 2;
+    }
+
     /** Returns whether the departing node is the only manager. */
     public boolean isLastManager() {
         return departingIsManager && remaining == 0;
@@ -63,14 +68,7 @@ public record Quorum(int remaining, int reachable, boolean departingIsManager) {
                 TIMEOUT,
                 name + " was not changed: the other managers have no quorum without it. Bring them back online and run"
                         + " `skep apply`. The quorum was not restored",
-                () -> {
-                    Quorum current = read(context, id);
-                    return !current.departingIsManager()
-                                    || current.isLastManager()
-                                    || current.reachable() > (current.remaining() + 1) / 2
-                            ? Optional.of(current)
-                            : Optional.empty();
-                });
+                () -> Optional.of(read(context, id)).filter(Quorum::toleratesOutage));
     }
 
     public static Quorum of(List<ObjectNode> entries, String id) {

@@ -1,0 +1,51 @@
+package io.skep.swarm.node.membership;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/**
+ * The part of an engine that runs its overlay networks. Unlocking a manager stops the agent and starts another, and if the
+ * stop comes late, Docker Engine starts none. The node is then ready, but its tasks with an overlay network never start.
+ * Only a restart of the engine helps.
+ */
+public final class NetworkAgent {
+
+    public static final Command LIST_SOCKETS = Command.readOnly("cat", "/proc/net/udp", "/proc/net/udp6");
+    public static final Command RESTART_ENGINE =
+            Command.mutating("systemctl", "restart", "docker").withTimeout(Duration.ofMinutes(5));
+
+    /** A socket on the gossip port, 7946. */
+    private static final Pattern GOSSIP = Pattern.compile("(?m)^ *\\d+: \\p{XDigit}+:1F0A ");
+
+    private static final int READS = 15;
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private NetworkAgent() {}
+
+    /** Waits for the agent of a ready node. Returns true only if the host lists its sockets and the agent has none. */
+    public static boolean isMissing(ApplyContext context, Address node) throws RemoteException, InterruptedException {
+        for (int read = 0; read < READS; read++) {
+            String sockets =
+                    context.connectReadOnly(node.as("host")).query(LIST_SOCKETS).stdout();
+            if (sockets.isBlank() || GOSSIP.matcher(sockets).find()) {
+                return false;
+            }
+            context.sleep(PAUSE);
+        }
+        return true;
+    }
+
+    /** Returns the error for a missing agent that skep does not restart. */
+    public static RemoteException missingError(Address node) {
+        return new RemoteException(
+                        node.label() + ": the engine did not start its overlay networking, so nothing listens on port"
+                                + " 7946. Docker Engine can fail in this way when a manager is unlocked",
+                        false)
+                .advising(new NextStep.RunOnHost(node.label(), RESTART_ENGINE.line()));
+    }
+}
