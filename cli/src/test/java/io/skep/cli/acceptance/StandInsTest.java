@@ -53,7 +53,7 @@ class StandInsTest {
     private static final String PASSWORD = "correct horse";
 
     private static final String LAB = """
-            skep { name = "stand-ins" }
+            skep { name = "NAME" }
             host "subject" {
               driver "lab" { system = "debian:trixie" }
             }
@@ -153,10 +153,10 @@ class StandInsTest {
     @ParameterizedTest
     @EnumSource(names = {"RUST", "BUSYBOX", "UFW", "FIREWALLD"})
     void on_a_lab_host(StandIn standIn) throws Exception {
-        Lab lab = new Lab("stand-ins");
+        Lab lab = new Lab("stand-in-" + standIn.keyword());
         lab.removeAll();
         try {
-            createMachines(LAB);
+            createMachines(LAB.replace("NAME", lab.topology()));
             Path script = Path.of(System.getProperty("skep.home"), "bin", "stand-in.sh");
             lab.exec("subject", "sh", "-c", Files.readString(script), "sh", standIn.keyword());
             String address = lab.address("subject");
