@@ -36,7 +36,7 @@ set -eu
 rm -f /var/cache/apt/archives/*.deb
 if [ -n "$SECURITY" ]; then
   sh /root/stand-in.sh "$SECURITY"
-  module="security=$SECURITY quiet systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900"
+  module="security=$SECURITY quiet no_timer_check systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900"
 else
   apt-get install -qq --yes --download-only --no-install-recommends $ENGINE
   module=apparmor=0
