@@ -3,7 +3,7 @@
 # Its only package source is then a directory with two engines, trixie's and sid's, so that apt is quick even on an emulated processor.
 # usage: stand-in.sh rust | busybox | ufw | firewalld | selinux | apparmor
 set -eu
-export DEBIAN_FRONTEND=noninteractive
+export DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin
 install() { apt-get -qq install --no-install-recommends "$@" > /dev/null; }
 
 sed s/trixie/sid/g /etc/apt/sources.list > /etc/apt/sources.list.d/sid.list
