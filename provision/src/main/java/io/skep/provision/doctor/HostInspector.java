@@ -71,7 +71,8 @@ public final class HostInspector {
             [ -n "$device" ] || device=$(ip -4 route show default | sed -n 's/.* dev \\([^ ]*\\).*/\\1/p' | head -n 1)
             echo "mtu $(cat "/sys/class/net/$device/mtu" 2> /dev/null)"
             has() {
-              [ -d "/sys/module/$1" ] || [ -e "/proc/net/$1" ] || grep -qw "$1" /proc/filesystems || modprobe -nq "$1" 2> /dev/null
+              [ -d "/sys/module/$1" ] || [ -e "/proc/net/$1" ] || grep -qw "$1" /proc/filesystems || modprobe -nq "$1" 2> /dev/null ||
+                grep -qs "/$1[.]ko" "/lib/modules/$(uname -r)/modules.dep" # BusyBox's modprobe has no -n
             }
             for module in overlay vxlan ip_vs; do has "$module" || echo "missing $module"; done
             timeout 5 getent ahosts registry-1.docker.io > /dev/null || echo "names no"

@@ -83,6 +83,20 @@ class HostInspectorTest {
     }
 
     @Test
+    void finds_modules_that_are_not_loaded_with_a_modprobe_that_has_no_dry_run() throws Exception {
+        stubProgram("modprobe", "exit 1");
+        stubProgram("uname", "echo 6.1");
+        Files.writeString(
+                Files.createDirectory(root.resolve("6.1")).resolve("modules.dep"), "kernel/net/vxlan.ko.gz:\n");
+        String line = HostInspector.COMMAND
+                .line()
+                .replaceAll("/sys/module|/proc/net", "/nowhere")
+                .replace("/lib/modules", root.toString());
+
+        assertThat(inspect(line, "/nowhere").missingModules()).contains("ip_vs").doesNotContain("vxlan");
+    }
+
+    @Test
     void does_not_query_a_stopped_engine() throws Exception {
         stubProgram("systemctl", "exit 3");
 
