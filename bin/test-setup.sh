@@ -146,6 +146,11 @@ prepare_area() {
         bin/cloud-image.sh trixie target/images apparmor >/dev/null
         ;;
     kernels) bin/lab-image.sh trixie own >/dev/null ;;
+    virtualbox)
+        ready_virtual_machines
+        bin/quick-boot-image.sh target/images >/dev/null
+        bin/virtualbox-nested.sh image >/dev/null
+        ;;
     vms)
         ready_virtual_machines
         bin/cloud-image.sh trixie target/images >/dev/null
