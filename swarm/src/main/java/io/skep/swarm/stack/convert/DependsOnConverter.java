@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -44,6 +45,17 @@ final class DependsOnConverter {
                     .reasonToIgnore(service.name(), dependency)
                     .filter(_ -> dependency.required() || converter.exists(dependency))
                     .ifPresent(reason -> service.reportUnsupported(KEY, reason, dependency.location()));
+        }
+        Mapping entries = service.definition().mapping(KEY);
+        for (String other : entries.entries().keySet()) {
+            service.stack()
+                    .unsupportedKeys()
+                    .report(
+                            service.path(KEY + "." + other),
+                            entries.mapping(other),
+                            Map.of(
+                                    "restart",
+                                    "A service does not restart when another changes. Change it in the same apply."));
         }
         SortedSet<Address> awaited = new TreeSet<>();
         Set<String> seen = new HashSet<>(Set.of(service.name()));

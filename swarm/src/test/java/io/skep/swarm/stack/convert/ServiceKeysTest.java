@@ -40,6 +40,8 @@ class ServiceKeysTest {
             service.configs | configs: [{ <source: one,> <target: /a,> <uid: '1',> <gid: '2',> <mode: 0400,> }]
             service.secrets | secrets: [{ <source: one,> <target: a,> <uid: '1',> <gid: '2',> <mode: 0400,> }]
             service.credential_spec | credential_spec: { <config: one,> <file: a.json,> <registry: a,> }
+            service.depends_on | depends_on: { db: { condition: service_healthy, <required: false,> <restart: true,> } }
+            service.depends_on | depends_on: { web: { <condition: service_started,> } }
             service.env_file | env_file: [{ <path: a.env,> <format: raw,> }]
             service.env_file | env_file: [{ path: none.env, <required: false,> }]
             service.healthcheck | healthcheck: { <test: curl x,> <interval: 7s,> <timeout: 7s,> <retries: 2,> <start_period: 7s,> <start_interval: 7s,> }
