@@ -98,7 +98,7 @@ final class RealRun implements AutoCloseable {
             Result result = finished(skep().start("destroy", "-auto-approve", "-json"), "destroy");
             inspector.checkExit(result);
             inspector.checkDestroyed(volumes);
-            inspector.checkSecrets(outputs, project.resolve(".skep"));
+            inspector.checkSecrets(outputs, project);
             log("destroyed after %d requests and %d acknowledged writes"
                     .formatted(clients.requests(), clients.writes().size()));
         }
@@ -208,7 +208,7 @@ final class RealRun implements AutoCloseable {
         if (!evicted.isEmpty()) {
             log("the swarm took " + evicted + " for dead without a fault");
         }
-        inspector.checkSecrets(outputs, project.resolve(".skep"));
+        inspector.checkSecrets(outputs, project);
         if (!after.machines().equals(episode.before().machines())) {
             volumes.addAll(lab.lab().volumes());
         }
