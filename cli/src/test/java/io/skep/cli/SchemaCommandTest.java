@@ -25,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Checks with a real validator that the output of {@code skep schema} and {@code skep validate} agree. */
-@Tag("lab") // the schema includes the installed drivers
 class SchemaCommandTest {
 
     private static final SchemaRegistry REGISTRY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
@@ -68,6 +67,7 @@ class SchemaCommandTest {
         }
     }
 
+    @Tag("lab")
     @ParameterizedTest
     @MethodSource("io.skep.cli.ExamplesTest#sdkExamples")
     void accepts_the_examples_of_installed_drivers(Path example) throws IOException {

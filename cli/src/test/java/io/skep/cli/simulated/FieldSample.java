@@ -32,6 +32,11 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry("service.registry_auth", List.of("false", "true")),
             Map.entry("service.constraints", List.of("[\"node.role==manager\"]", "[\"node.role==worker\"]")),
             Map.entry("image.platform", List.of("\"linux/amd64\"", "\"linux/amd64/v2\"")),
+            Map.entry(
+                    "image.secrets",
+                    List.of(
+                            "{ a = sensitive(file(\"alpha/Dockerfile\")) }",
+                            "{ b = sensitive(file(\"beta/Dockerfile\")) }")),
             Map.entry("image.context", List.of("\"alpha\"", "\"beta\"")),
             Map.entry("image.dockerfile", List.of("\"../alpha/Dockerfile\"", "\"../beta/Dockerfile\"")),
             Map.entry("image.build_host", List.of("host.one", "host.two")),

@@ -84,7 +84,11 @@ class ImagesTest {
 
         runSuccessfully("apply", "-auto-approve");
 
-        assertThat(world.swarms()).allMatch(swarm -> swarm.objects("tasks").isEmpty());
+        // Swarm creates a task for each node, which then waits forever.
+        assertThat(world.swarms().iterator().next().objects("tasks"))
+                .isNotEmpty()
+                .allSatisfy(
+                        task -> assertThat(task.at("/Status/Err").asString("")).contains("unsupported platform"));
     }
 
     @Test
