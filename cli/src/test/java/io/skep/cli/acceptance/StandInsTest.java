@@ -106,14 +106,14 @@ class StandInsTest {
             }
             service "web" {
               image             = "web:1"
-              args              = ["sh", "-c", "mkdir /w; echo here > /w/index.html; exec httpd -f -p 80 -h /w"]
+              args              = ["sh", "-c", "mkdir /w; echo here > /w/index.html; httpd -p 81 -h /w; exec httpd -f -p 80 -h /w"]
               constraints       = ["node.role==manager"]
               stop_grace_period = "1s"
               resolve_image     = "never"
               dynamic "port" {
                 for_each = [8080, 8081]
                 content {
-                  target    = 80
+                  target    = port.value - 8000
                   published = port.value
                   mode      = "host"
                 }
