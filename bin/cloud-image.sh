@@ -23,7 +23,8 @@ done
 echo "Making the disk image $image; this takes about two minutes" >&2
 mkdir -p "$folder"
 work=$(mktemp -d "$folder/making.XXXXXX")
-trap 'rm -rf "$work"' EXIT
+# An interrupted mmdebstrap leaves this machine's /dev/shm mounted in there.
+trap 'rm -rf --one-file-system "$work"' EXIT
 
 engine=docker.io
 [ "$suite" = bookworm ] || engine+=' docker-cli'
