@@ -7,8 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,17 +99,13 @@ class BuildInputsTest {
     }
 
     @Test
-    void only_a_change_that_may_restart_the_engine_warns_of_it_or_needs_the_unlock_key() throws IOException {
+    void only_a_change_that_may_restart_the_engine_warns_of_it_or_needs_the_unlock_key() throws Exception {
         Fleet fleet = new Fleet(directory, "");
-        try (TarArchiveOutputStream tar =
-                new TarArchiveOutputStream(Files.newOutputStream(directory.resolve("base.tar")))) {
-            byte[] manifest = "[{\"Config\":\"ab.json\",\"RepoTags\":[\"base:1\"]}]".getBytes(StandardCharsets.UTF_8);
-            TarArchiveEntry entry = new TarArchiveEntry("manifest.json");
-            entry.setSize(manifest.length);
-            tar.putArchiveEntry(entry);
-            tar.write(manifest);
-            tar.closeArchiveEntry();
-        }
+        Files.writeString(directory.resolve("manifest.json"), "[{\"Config\":\"ab.json\",\"RepoTags\":[\"base:1\"]}]");
+        Process tar = new ProcessBuilder("tar", "-cf", "base.tar", "manifest.json")
+                .directory(directory.toFile())
+                .start();
+        assertThat(tar.waitFor()).isZero();
         fleet.edit("swarm {}", "swarm { autolock = true }");
         fleet.runSuccessfully("apply", "-auto-approve");
 
