@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Writes the OpenSSH configuration with which users connect to hosts: {@code ssh -F .skep/ssh_config NAME}. It lists
  * every host with its address, user, key, jump hosts and known host key. The file is written after each apply and
- * deleted along with the last host.
+ * each operation on hosts, and deleted along with the last host.
  */
 public final class SshConfig {
     private final SkepCommand skep;

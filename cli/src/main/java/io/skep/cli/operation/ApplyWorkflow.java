@@ -24,6 +24,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.StopSignal;
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
@@ -130,14 +131,7 @@ public final class ApplyWorkflow {
         ApplyResult result = execute(plan, resolver, localChanges);
         String elapsed = DurationFormat.total(
                 Duration.between(start, session.skep().context().clock().now()));
-        SshConfig ssh = new SshConfig(session.skep());
-        try {
-            ssh.write(result.state());
-            TlsEngines.contexts(session.skep()).sync(result.state(), TlsEngines.lookup(session.skep()));
-        } catch (UncheckedIOException | UserError e) {
-            // Only warn: the cluster is unaffected, and these files are just a convenience.
-            session.reporter().hint("Warning: " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));
-        }
+        updateClientFiles(session, result.state());
         session.reporter().diagnostics(result.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
         List<String> started = new ArrayList<>(result.completed());
         result.failed().forEach(failure -> started.add(failure.stepId()));
@@ -147,7 +141,7 @@ public final class ApplyWorkflow {
         if (result.isComplete()) {
             session.reporter().applyCompleted(PlanSummary.of(plan), operation, elapsed);
             session.reporter().outputs(result.state().outputs());
-            ssh.nextStepHint(result.state()).ifPresent(session.reporter()::hint);
+            new SshConfig(session.skep()).nextStepHint(result.state()).ifPresent(session.reporter()::hint);
             return ExitCode.SUCCESS;
         }
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
@@ -199,6 +193,17 @@ public final class ApplyWorkflow {
         session.reporter().diagnostics(diagnostics, TopologySources.of(plan), HostMessages.forPlan(plan));
         if (diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR)) {
             throw new PreflightFailure("This plan would fail partway, for the reasons above. Nothing was changed.");
+        }
+    }
+
+    /** Writes where the hosts are now into the files that ssh and docker read. */
+    static void updateClientFiles(CommandSession session, State state) {
+        try {
+            new SshConfig(session.skep()).write(state);
+            TlsEngines.contexts(session.skep()).sync(state, TlsEngines.lookup(session.skep()));
+        } catch (UncheckedIOException | UserError e) {
+            // Only warn: the cluster is unaffected, and these files are just a convenience.
+            session.reporter().hint("Warning: " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));
         }
     }
 

@@ -98,7 +98,10 @@ public final class SwarmOperationRunner {
                 state,
                 DrainOperations.withHooks(steps, Hooks.of(loaded.topology().orElseThrow())));
         session.requireKeys(plan);
-        return execute(plan, UnaryOperator.identity(), resume);
+        Optional<ExitCode> failure = execute(plan, UnaryOperator.identity(), resume);
+        // A host that was started may have another address or port.
+        session.store().load().ifPresent(after -> ApplyWorkflow.updateClientFiles(session, after));
+        return failure;
     }
 
     /**

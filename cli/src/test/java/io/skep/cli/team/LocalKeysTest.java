@@ -74,6 +74,19 @@ class LocalKeysTest {
     }
 
     @Test
+    void starting_a_host_renews_the_ssh_config() throws IOException {
+        ann.run("apply", "-auto-approve");
+        ann.run("stop", "h-0", "-auto-approve");
+        Path config = ann.file("ssh_config");
+        Files.writeString(config, "Host h-0\n  HostName before-the-stop\n");
+
+        ann.run("start", "h-0", "-auto-approve");
+
+        // Simulated hosts have no entry, and a file without entries is deleted.
+        assertThat(config).doesNotExist();
+    }
+
+    @Test
     void starting_a_host_does_not_replace_a_missing_key() {
         ann.run("apply", "-auto-approve");
         ann.run("stop", "h-0", "-auto-approve");
