@@ -30,6 +30,7 @@ final class EngineTunnel implements Connection {
 
     @Override
     public RemoteStream dial(String socketPath) throws RemoteException {
+        idle.removeIf(process -> !process.isAlive());
         Process reused = idle.poll();
         try {
             return new ProcessStream(

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Shows that the contract of the simulated swarm describes a real one, on the current engine. */
 @Tag("slow")
 @Tag("contract")
+@Tag("alone")
 class RealSwarmContractTest extends SwarmContract {
     private static final String NAME = "contract";
 

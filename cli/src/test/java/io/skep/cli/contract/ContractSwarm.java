@@ -271,14 +271,16 @@ public final class ContractSwarm {
     /** Removes what a test has created, and undoes its changes to the nodes. */
     void reset() throws Exception {
         awaitHealthy();
-        for (String kind : List.of("/services", "/secrets", "/configs")) {
-            for (JsonNode object : get(kind)) {
-                delete(kind + "/" + object.path("ID").asString());
+        eventually(() -> {
+            for (String kind : List.of("/services", "/secrets", "/configs")) {
+                for (JsonNode object : get(kind)) {
+                    delete(kind + "/" + object.path("ID").asString());
+                }
             }
-        }
-        eventually(() -> assertThat(tasks(Map.of())).isEmpty());
-        for (String host : ContractHosts.NAMES) {
-            updateNode(host, "/Availability='active'", "/Labels={}");
-        }
+            assertThat(tasks(Map.of())).isEmpty();
+            for (String host : ContractHosts.NAMES) {
+                updateNode(host, "/Availability='active'", "/Labels={}");
+            }
+        });
     }
 }

@@ -61,7 +61,7 @@ interface ErrorContract {
                 .isEqualTo(INVALID + "ContainerSpec: duplicate mount point: /x");
         assertThat(refusalOf("ContainerSpec/Mounts=[{'Type':'floppy','Target':'/x'}]"))
                 .isEqualTo("400 invalid MountType: \"floppy\"");
-        assertThat(refusalOf("Networks=[{'Target':'nope'}]")).isEqualTo("404 network nope not found");
+        assertThat(refusalOf("Networks=[{'Target':'nope'}]")).isEqualTo("500 network nope not found");
     }
 
     @Test

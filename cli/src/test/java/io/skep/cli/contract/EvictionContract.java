@@ -5,7 +5,6 @@ import static io.skep.cli.contract.ContractSwarm.NEVER_RESTART;
 import static io.skep.cli.contract.ContractSwarm.ON_WORKER;
 import static io.skep.cli.contract.ContractSwarm.json;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.skep.cli.contract.ContractSwarm.Task;
 import java.util.HashSet;
@@ -135,10 +134,11 @@ interface EvictionContract {
                 .extracting(Task::id)
                 .hasSize(1)
                 .doesNotContain(before));
-        assertThat(swarm().tasks("web"))
+        // The old task was shut down if the restart took long enough for the node to count as down.
+        swarm().eventually(() -> assertThat(swarm().tasks("web"))
                 .filteredOn(task -> task.id().equals(before))
-                .extracting(Task::status, Task::error)
-                .containsExactly(tuple("failed/shutdown", "task: non-zero exit (137)"));
+                .extracting(Task::status)
+                .containsAnyOf("failed/shutdown", "shutdown/shutdown"));
     }
 
     @Test

@@ -80,7 +80,7 @@ final class FakeServices {
             String target = attachment.path("Target").asString("");
             Optional<ObjectNode> network = store.find("networks", target);
             if (network.isEmpty() && !PREDEFINED_NETWORKS.contains(target)) {
-                return Optional.of(FakeResponse.notFound("network " + target));
+                return Optional.of(FakeResponse.error(500, "network " + target + " not found"));
             }
             network.ifPresent(found -> ((ObjectNode) attachment).put("Target", FakeStore.idOf(found)));
         }
