@@ -44,6 +44,7 @@ class JobsAndOrderTest {
                     .contains("allows no further attempt", "no database")
                     .doesNotContain("Update service web: done");
         }
+        assertThat(fleet.run("status").out()).contains("Service migrate is incomplete");
         assertThat(fleet.runSuccessfully("plan")).containsPattern("last_run += \"failed\" -> \"complete\"");
         fleet.swarm().has("tool:2");
 

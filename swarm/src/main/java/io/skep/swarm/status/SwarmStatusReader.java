@@ -137,7 +137,11 @@ public final class SwarmStatusReader {
         for (ObjectNode service : services) {
             JsonNode spec = service.path("Spec");
             String id = service.path("ID").asString("");
-            List<ObjectNode> serviceTasks = tasksByService.getOrDefault(id, List.of());
+            // The swarm keeps the complete tasks of a job's earlier runs.
+            long run = service.at("/JobStatus/JobIteration/Index").asLong(0);
+            List<ObjectNode> serviceTasks = tasksByService.getOrDefault(id, List.of()).stream()
+                    .filter(task -> task.at("/JobIteration/Index").asLong(0) == run)
+                    .toList();
             statuses.add(new ServiceStatus(
                     spec.path("Name").asString(""),
                     ServiceType.isManaged(context, service),

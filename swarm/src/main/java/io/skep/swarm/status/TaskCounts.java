@@ -1,5 +1,6 @@
 package io.skep.swarm.status;
 
+import io.skep.swarm.service.spec.TaskSnapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,10 @@ final class TaskCounts {
             case "global" -> globalSlots(tasks);
             default ->
                 tasks.stream()
-                        .filter(task -> desiredState(task).equals("complete"))
+                        .filter(task -> desiredState(task).equals("complete")
+                                || TaskSnapshot.of(task).hasFailed())
+                        .map(TaskFailures::slot)
+                        .distinct()
                         .count();
         };
     }
