@@ -165,8 +165,11 @@ class CurrentEngineImagesTest {
         assertThat(skep().run("rehearse").toString()).contains("Cannot rehearse with", "-simulated");
         example.append("""
                 host "hand" {
-                  driver "lab" { with_engine = true }
-                  engine {}
+                  driver "lab" {
+                    system      = "debian:trixie"
+                    with_engine = true
+                  }
+                  engine { source = "none" }
                   swarm { role = "worker" }
                 }
                 """);
@@ -184,10 +187,27 @@ class CurrentEngineImagesTest {
 
     @Test
     @Order(6)
-    void a_node_without_room_to_unpack_keeps_its_task_and_its_preloaded_image() throws Exception {
+    void a_builder_without_buildkit_refuses_what_needs_it_and_keeps_the_stages_of_one_build() throws Exception {
         example.edit("host.boss", "host.hand");
         example.edit("image.app.name", "image.app.name\n  constraints = [\"node.role==manager\"]");
+        example.edit("secrets     = { token = var.token }", "");
+        assertThat(skep().run("apply", "-auto-approve").toString()).contains("hand has no BuildKit", "a heredoc (line 3)");
+
+        write("Dockerfile", DOCKERFILE.replaceFirst("(?s)RUN .*\nEOF", "RUN touch /objects"));
         apply();
+        write("page", "three");
+        apply();
+
+        assertThat(inTask("cat page")).containsExactly("three");
+        assertThat(example.lab().exec("hand", "docker", "image", "ls", "--format={{.Repository}}"))
+                .doesNotContain("<none>")
+                .filteredOn(repository -> repository.endsWith("/stages"))
+                .hasSize(1);
+    }
+
+    @Test
+    @Order(7)
+    void a_node_without_room_to_unpack_keeps_its_task_and_its_preloaded_image() throws Exception {
         List<String> tasks = onBoss("docker ps -q");
         // The store has room for the blob, but its snapshots have none.
         onBoss("""

@@ -152,6 +152,15 @@ class ImageBuildTest {
 
     @Test
     @Order(5)
+    void the_buildkit_of_the_oldest_engine_takes_secrets() throws Exception {
+        example.edit("args    = { TOKEN = var.token }", "secrets = { token = var.token }");
+        write("Dockerfile", DOCKERFILE.replace("RUN echo \"$TOKEN\"", "RUN --mount=type=secret,id=token echo \"$(cat /run/secrets/token)\""));
+
+        assertThat(deploy("secret")).doesNotContain("canary");
+    }
+
+    @Test
+    @Order(6)
     void a_node_that_leaves_during_a_rollout_rejects_no_task() throws Exception {
         example.edit("swarm { role = \"worker\" }", "");
         write("page", "seven");
@@ -170,7 +179,7 @@ class ImageBuildTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void destroy_removes_the_image_from_the_nodes_and_the_local_engine() throws Exception {
         skep().succeed("destroy", "-auto-approve", "-target=image.app");
 
