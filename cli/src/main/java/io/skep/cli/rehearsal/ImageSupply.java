@@ -122,7 +122,9 @@ final class ImageSupply {
             Optional<EngineReader> engine = engine(location, service);
             Optional<ObjectNode> found =
                     engine.isEmpty() ? Optional.empty() : engine.get().find(image.inspectPath());
-            if (found.isPresent() && runsHere(found.get(), service)) {
+            if (found.isPresent() && !EngineImages.isDescribed(found.get())) {
+                incomplete.add(location.label());
+            } else if (found.isPresent() && runsHere(found.get(), service)) {
                 real.progress("Copying " + image.withoutDigest().text() + " from " + location.label());
                 Optional<String> name =
                         download(engine.orElseThrow(), found.get().path("Id").asString(""), image);

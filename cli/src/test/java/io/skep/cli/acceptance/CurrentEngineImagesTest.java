@@ -111,8 +111,8 @@ class CurrentEngineImagesTest {
                 .containsExactly(Integer.toString(TOKEN.length()), "menu");
         assertThat(
                         onBoss(
-                                "grep -rlsD skip \"canary 'token'\" /var/lib/docker /var/lib/containerd /var/lib/skep /var/log /root /tmp /etc; true"))
-                .isEmpty();
+                                "echo \"canary 'token'\" >/tmp/planted; grep -rlsD skip \"canary 'token'\" /var/lib/docker /var/lib/containerd /var/lib/skep /var/log /root /tmp /etc || true"))
+                .containsExactly("/tmp/planted");
         try (Stream<Path> files = Files.walk(example.directory())) {
             assertThat(files.filter(Files::isRegularFile))
                     .allSatisfy(file -> assertThat(file)
@@ -161,7 +161,10 @@ class CurrentEngineImagesTest {
     @Test
     @Order(5)
     void a_new_node_gets_an_image_that_no_engine_can_export() throws Exception {
-        onBoss("ctr -n moby content rm $(docker image inspect --format '{{index .RootFS.Layers 0}}' " + BASE + ")");
+        onBoss("""
+                manifest=$(docker inspect --format '{{.Image}}' $(docker ps -q))
+                ctr -n moby content rm $(ctr -n moby content get $manifest | grep -o 'sha256:[0-9a-f]*' | tail -n 1)
+                """);
         assertThat(skep().run("rehearse").toString()).contains("Cannot rehearse with", "-simulated");
         example.append("""
                 host "hand" {
@@ -191,7 +194,8 @@ class CurrentEngineImagesTest {
         example.edit("host.boss", "host.hand");
         example.edit("image.app.name", "image.app.name\n  constraints = [\"node.role==manager\"]");
         example.edit("secrets     = { token = var.token }", "");
-        assertThat(skep().run("apply", "-auto-approve").toString()).contains("hand has no BuildKit", "a heredoc (line 3)");
+        assertThat(skep().run("apply", "-auto-approve").toString())
+                .contains("hand has no BuildKit", "a heredoc (line 3)");
 
         write("Dockerfile", DOCKERFILE.replaceFirst("(?s)RUN .*\nEOF", "RUN touch /objects"));
         apply();

@@ -154,7 +154,10 @@ class ImageBuildTest {
     @Order(5)
     void the_buildkit_of_the_oldest_engine_takes_secrets() throws Exception {
         example.edit("args    = { TOKEN = var.token }", "secrets = { token = var.token }");
-        write("Dockerfile", DOCKERFILE.replace("RUN echo \"$TOKEN\"", "RUN --mount=type=secret,id=token echo \"$(cat /run/secrets/token)\""));
+        write(
+                "Dockerfile",
+                DOCKERFILE.replace(
+                        "RUN echo \"$TOKEN\"", "RUN --mount=type=secret,id=token echo \"$(cat /run/secrets/token)\""));
 
         assertThat(deploy("secret")).doesNotContain("canary");
     }

@@ -4,16 +4,26 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.DockerBuild;
+import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Bounds what builds leave on their builder besides their images, whether they succeed or fail. */
 record BuildCache(ApplyContext context, EngineApi engine) {
@@ -21,6 +31,7 @@ record BuildCache(ApplyContext context, EngineApi engine) {
     static final String STAGES = "/stages";
 
     private static final long DEFAULT_LIMIT = 5L << 30;
+    private static final int RECORDS_PER_REQUEST = 100;
     private static final Pattern FROM = Pattern.compile("(?i)Step \\d+/\\d+ : FROM .*");
     private static final Pattern STEP_RESULT = Pattern.compile(" ---> (\\p{XDigit}{12})");
 
@@ -30,15 +41,53 @@ record BuildCache(ApplyContext context, EngineApi engine) {
             if (!build.usedBuildKit()) {
                 keepLatestStages(image, build);
             } else if (spec.builder().host().isPresent()) {
-                // The local cache is the user's. The parameter has another name since API 1.48.
-                String limit = Long.toString(
-                        Values.longOf(spec.values(), ImageSchema.CACHE_LIMIT).orElse(DEFAULT_LIMIT));
-                engine.post(
-                        ApiPath.to("/build/prune").with("keep-storage", limit).with("reserved-space", limit));
+                // The local cache is the user's.
+                pruneTo(Values.longOf(spec.values(), ImageSchema.CACHE_LIMIT).orElse(DEFAULT_LIMIT));
             }
         } catch (RemoteException e) {
             context.progress("warning: what earlier builds left stays until the next one: " + ErrorText.of(e));
         }
+    }
+
+    /**
+     * With the containerd store, BuildKit takes the earlier stages for parts of their base image, and leaves them out of
+     * its own limit. There skep chooses the records that were used least recently.
+     */
+    private void pruneTo(long limit) throws RemoteException, InterruptedException {
+        ApiPath prune = ApiPath.to("/build/prune");
+        if (!new EngineImages(engine).usesContainerdStore()) {
+            // The parameter has another name since API 1.48.
+            engine.post(prune.with("keep-storage", Long.toString(limit)).with("reserved-space", Long.toString(limit)));
+            return;
+        }
+        JsonNode usage = engine.getObject(
+                ApiPath.to("/system/df").with("type", "build-cache").with("verbose", "true"));
+        List<JsonNode> newestFirst = usage.optional("BuildCache")
+                .filter(JsonNode::isArray)
+                .orElse(usage.at("/BuildCacheUsage/Items"))
+                .valueStream()
+                .sorted(Comparator.comparing(BuildCache::lastUse).reversed())
+                .toList();
+        List<String> excess = new ArrayList<>();
+        long size = 0;
+        for (JsonNode entry : newestFirst) {
+            size += entry.path("Size").asLong(0);
+            if (size > limit) {
+                excess.add(entry.path("ID").asString(""));
+            }
+        }
+        for (List<String> ids : excess.stream()
+                .gather(Gatherers.windowFixed(RECORDS_PER_REQUEST))
+                .toList()) {
+            ObjectNode filters = EngineJson.object();
+            filters.putArray("id").add(String.join("|", ids));
+            engine.post(prune.with("all", "true").with("filters", EngineJson.write(filters)));
+        }
+    }
+
+    private static Instant lastUse(JsonNode entry) {
+        JsonNode time = entry.path("LastUsedAt");
+        return time.isString() ? OffsetDateTime.parse(time.asString()).toInstant() : Instant.EPOCH;
     }
 
     /**

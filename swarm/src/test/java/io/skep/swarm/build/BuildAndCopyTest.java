@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
@@ -44,14 +43,15 @@ class BuildAndCopyTest {
     private static final String INSPECT = "GET /images/" + REPOSITORY + ":\\w+/json";
     private static final String DESCRIPTION = "{\"Os\":\"linux\",\"Architecture\":\"amd64\"}";
     private static final String HEREDOC = "FROM a\nRUN <<EOF\ntrue\nEOF\n";
+    private static final String CONTAINERD = """
+            {"OSType":"linux","Architecture":"x86_64","DriverStatus":[["driver-type","io.containerd.snapshotter.v1"]]}""";
     private static final EngineLocation A = new EngineLocation("host.a");
     private static final EngineLocation B = new EngineLocation("host.b");
 
     private final ScriptedImageHost a = new ScriptedImageHost();
     private final ScriptedImageHost b = new ScriptedImageHost();
     private final ScriptedImageHost target =
-            new ScriptedImageHost().onRequest(INSPECT, 200, DESCRIPTION).onRequest("GET /info", 200, """
-                    {"OSType":"linux","Architecture":"x86_64","DriverStatus":[["driver-type","io.containerd.snapshotter.v1"]]}""");
+            new ScriptedImageHost().onRequest(INSPECT, 200, DESCRIPTION).onRequest("GET /info", 200, CONTAINERD);
 
     @TempDir
     private Path directory;
@@ -93,6 +93,22 @@ class BuildAndCopyTest {
                 .singleElement()
                 .satisfies(archive -> assertThat(archive).asString().doesNotContain("canary"));
         assertThat(a.requests).anyMatch(request -> request.matches("POST /build/prune.*keep-storage=5368709120.*"));
+    }
+
+    @Test
+    void the_containerd_store_loses_the_cache_beyond_the_limit_that_was_used_least_recently() throws Exception {
+        spec = spec.with("cache_limit", Values.number(10));
+        a.onRequest("GET /info", 200, CONTAINERD).onRequest("GET /system/df.*", 200, """
+                {"BuildCache":[
+                  {"ID":"old","Size":6,"Shared":true,"LastUsedAt":"2026-01-01T12:00:00+02:00"},
+                  {"ID":"unused","Size":1,"LastUsedAt":null},
+                  {"ID":"new","Size":6,"Shared":true,"LastUsedAt":"2026-01-01T11:00:00Z"}]}""");
+
+        build("FROM a", 0, "");
+
+        assertThat(a.requests)
+                .filteredOn(request -> request.startsWith("POST"))
+                .containsExactly("POST /build/prune?all=true&filters={\"id\":[\"old|unused\"]}");
     }
 
     @Test
@@ -201,11 +217,9 @@ class BuildAndCopyTest {
     @ValueSource(booleans = {true, false})
     void an_engine_that_cannot_export_the_image_gives_way_to_another_or_supplies_its_files(boolean hasOther)
             throws Exception {
-        a.onRequest(INSPECT, 200, DESCRIPTION).onCommand("split", () -> new CommandResult(0, "part.a\n", ""));
+        a.onRequest(INSPECT, 200, "{\"Os\":\"\"}").onRequest("GET /containers/skep-.*", 200, "{}");
+        a.onRequest("GET /info", 200, CONTAINERD);
         a.files.put("manifest.json", "null".getBytes(StandardCharsets.UTF_8));
-        ByteArrayOutputStream empty = new ByteArrayOutputStream();
-        new GZIPOutputStream(empty).close();
-        a.files.put("part.a", empty.toByteArray());
         b.onRequest(INSPECT, hasOther ? 200 : 404, DESCRIPTION);
         b.files.put("manifest.json", "[{\"Config\":\"config\"}]".getBytes(StandardCharsets.UTF_8));
         b.files.put("config", "{}".getBytes(StandardCharsets.UTF_8));
@@ -213,7 +227,7 @@ class BuildAndCopyTest {
         copyFrom(A, B);
 
         assertThat(target.requests).anyMatch(request -> request.startsWith("POST /images/load"));
-        assertThat(a.commands.stream().anyMatch(command -> command.line().contains("docker export")))
+        assertThat(a.requests.stream().anyMatch(request -> request.endsWith("/export")))
                 .isNotEqualTo(hasOther);
     }
 

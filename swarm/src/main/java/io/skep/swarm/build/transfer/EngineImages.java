@@ -19,9 +19,20 @@ import tools.jackson.databind.node.ObjectNode;
 public record EngineImages(EngineReader engine) {
     /** Returns the platform of an image, or empty if the engine does not have the image. */
     public Optional<Platform> platformOf(ImageName image) throws RemoteException, InterruptedException {
-        return engine.find(image.inspectPath())
-                .map(found -> Platform.parse(found.path("Os").asString("") + "/"
-                        + found.path("Architecture").asString("")));
+        Optional<ObjectNode> found = engine.find(image.inspectPath());
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isDescribed(found.get())
+                        ? Platform.parse(found.get().path("Os").asString("") + "/"
+                                + found.get().path("Architecture").asString(""))
+                        : nativePlatform());
+    }
+
+    /** Returns whether an inspection says anything. Engine 28 describes an image that is missing a blob as empty. */
+    public static boolean isDescribed(JsonNode image) {
+        return !image.path("Os").asString("").isEmpty();
     }
 
     /** Returns the platform that the engine runs on. */
@@ -73,7 +84,8 @@ public record EngineImages(EngineReader engine) {
         });
     }
 
-    boolean usesContainerdStore() throws RemoteException, InterruptedException {
+    /** Returns whether the engine keeps its images in containerd. */
+    public boolean usesContainerdStore() throws RemoteException, InterruptedException {
         return engine.info().path("DriverStatus").toString().contains("io.containerd.snapshotter");
     }
 

@@ -2,14 +2,17 @@ package io.skep.swarm.build.transfer;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RequestBody;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,33 +96,32 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
      */
     static SavedImage flatten(ImageName name, WorkDirectory directory)
             throws IOException, RemoteException, InterruptedException {
-        ObjectNode image =
-                new EngineReader(directory.location().label(), directory.connection()).getObject(name.inspectPath());
-        directory.run(
-                """
-                remove() { docker rm --force --volumes "$2" >/dev/null 2>&1 || :; }
-                remove "$@"
-                trap 'remove "$@"' EXIT
-                docker create --name "$2" --network none --platform "$3" "$1" true
-                docker export --output layer.tar "$2"
-                """,
-                name.text(),
-                "skep-" + directory.local().getFileName(),
-                Stream.of("Os", "Architecture", "Variant")
-                        .map(key -> image.path(key).asString(""))
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining("/")));
-        Path file = directory.fetch("layer.tar");
+        EngineApi engine = new EngineApi(directory.location().label(), directory.connection());
+        ObjectNode image = engine.getObject(name.inspectPath());
+        Platform platform = new EngineImages(engine).platformOf(name).orElseThrow();
+        Path file = directory.local().resolve("layer.tar");
+        // The name lets a resumed step remove the container of a killed one.
+        String container = "skep-" + directory.local().getFileName();
+        ApiPath removal = ApiPath.to("/containers", container).with("v", "true");
+        engine.delete(removal);
+        JsonNode settings;
+        try (OutputStream out = Files.newOutputStream(file)) {
+            boolean hasCommand = createContainer(engine, name, container);
+            settings = EngineImages.isDescribed(image)
+                    ? image.path("Config")
+                    : engine.getObject(ApiPath.to("/containers", container, "json"))
+                            .withObjectProperty("Config")
+                            .without(hasCommand ? List.of("Hostname", "Image") : List.of("Hostname", "Image", "Cmd"));
+            engine.download(ApiPath.to("/containers", container, "export"), WorkDirectory.TIMEOUT, out);
+        } finally {
+            engine.delete(removal);
+        }
         String digest;
         try (InputStream in = Files.newInputStream(file)) {
             digest = "sha256:" + Sha256.hex(in);
         }
-        ObjectNode config = EngineJson.object();
-        for (String key : List.of("Architecture", "Config", "Created", "Os", "Variant")) {
-            image.optional(key)
-                    .filter(value -> value.isObject() || !value.asString("").isEmpty())
-                    .ifPresent(value -> config.set(key.toLowerCase(Locale.ROOT), value));
-        }
+        ObjectNode config = EngineJson.object().put("os", platform.os()).put("architecture", platform.architecture());
+        config.set("config", settings);
         // The comment says which builder made the image.
         config.putArray("history")
                 .addObject()
@@ -127,6 +129,24 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         config.putObject("rootfs").put("type", "layers").putArray("diff_ids").add(digest);
         Layer layer = new Layer(digest, digest, Files.size(file), () -> () -> Files.newInputStream(file));
         return new SavedImage(name, EngineJson.write(config), List.of(layer));
+    }
+
+    /** Creates a container with the image's own command if it has one, and returns whether it has. */
+    private static boolean createContainer(EngineApi engine, ImageName image, String name)
+            throws RemoteException, InterruptedException {
+        ApiPath create = ApiPath.to("/containers/create").with("name", name);
+        ObjectNode container = EngineJson.object().put("Image", image.text());
+        try {
+            engine.post(create, container);
+            return true;
+        } catch (EngineError e) {
+            if (!e.engineMessage().toLowerCase(Locale.ROOT).contains("no command specified")) {
+                throw e;
+            }
+            container.putArray("Cmd").add("true");
+            engine.post(create, container);
+            return false;
+        }
     }
 
     /** Returns an image for simulated engines, whose only layer holds its name. */
