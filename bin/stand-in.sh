@@ -56,7 +56,7 @@ mkdir -p /srv/packages
 cd /srv/packages
 apt-get -qq install --download-only --no-install-recommends docker.io docker-cli nftables apparmor
 mv /var/cache/apt/archives/*.deb .
-apt-get -qq -o APT::Sandbox::User=root download docker.io/sid docker-cli/sid
+apt-get -qq -o APT::Sandbox::User=root download docker.io/sid docker-cli/sid tini-static/sid
 for package in *.deb; do
   file=$(echo "$package" | tr -d %)
   [ "$file" = "$package" ] || mv "$package" "$file"
