@@ -179,12 +179,11 @@ class CurrentEngineImagesTest {
 
         assertThat(apply()).contains("its files are read from a container on boss");
 
+        String image = onBoss("docker ps --format '{{.Image}}'").getFirst();
+        assertThat(example.lab().exec("hand", "docker", "image", "inspect", "--format={{.Config.Cmd}}", image))
+                .containsExactly("[sleep 100000]");
         assertThat(example.lab()
-                        .exec(
-                                "hand",
-                                "sh",
-                                "-c",
-                                "docker run --rm --network none $(docker image ls -q) sh -c 'id -un; cat page'"))
+                        .exec("hand", "docker", "run", "--rm", "--network=none", image, "sh", "-c", "id -un; cat page"))
                 .containsExactly("nobody", "two");
     }
 
