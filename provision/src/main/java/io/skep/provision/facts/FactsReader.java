@@ -24,7 +24,8 @@ final class FactsReader {
             done
             echo "memory=$(sed -n 's/^MemTotal: *\\([0-9]*\\) kB/\\1/p' /proc/meminfo)"
             echo "cpus=$(nproc)"
-            if [ -e /proc/net/ip_vs ] || [ -d /sys/module/ip_vs ] || modprobe -n -q ip_vs 2> /dev/null; then echo ip_vs=yes; fi
+            if [ -e /proc/net/ip_vs ] || [ -d /sys/module/ip_vs ] || modprobe -n -q ip_vs 2> /dev/null ||
+              grep -qs '/ip_vs[.]ko' "/lib/modules/$(uname -r)/modules.dep"; then echo ip_vs=yes; fi
             if command -v cloud-init > /dev/null; then echo cloud_init=yes; fi
             """;
 

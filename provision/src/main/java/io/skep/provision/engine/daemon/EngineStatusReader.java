@@ -74,7 +74,10 @@ public final class EngineStatusReader {
     private static Optional<Running> parseRunning(String version, String info) {
         Optional<ObjectNode> serverJson = JsonValues.parseObject(version);
         Optional<ObjectNode> infoJson = JsonValues.parseObject(info);
-        if (serverJson.isEmpty() || infoJson.isEmpty()) {
+        // From 28.0, a `docker info` that is interrupted by its timeout still prints the template, with empty values.
+        if (serverJson.isEmpty()
+                || infoJson.isEmpty()
+                || infoJson.get().path("driver").asString("").isEmpty()) {
             return Optional.empty();
         }
         TreeSet<String> components = new TreeSet<>();

@@ -68,8 +68,8 @@ public record AvailableVersions(
     }
 
     /**
-     * Downloads the packages if the installer supports that, and returns the error if the download fails. Other errors
-     * are left to the installation, which releases package holds first.
+     * Downloads the packages if the installer supports that, and returns the error if one of them, or a dependency, cannot
+     * be had. Conflicts are left to the installation, which releases holds and removes another source's packages first.
      */
     Optional<String> tryDownload(EngineHost host, String id) throws RemoteException, InterruptedException {
         Optional<Command> download = installer.download(matchingVersion(), listing);
@@ -77,16 +77,21 @@ public record AvailableVersions(
             return Optional.empty();
         }
         CommandResult output = InstallEngine.runDetached(host, id, download.get());
-        boolean failed = !output.isSuccess()
-                && Stream.of(
-                                "Failed to fetch", // apt
-                                "Error downloading packages", // dnf 4 and yum
-                                "Failed to download packages", // dnf 5
-                                "failed to retrieve some files", // pacman
-                                "enough free space",
-                                "No space left")
-                        .anyMatch(output.stdout()::contains);
-        return failed ? Optional.of(InstallEngine.summarizeErrors(output.stdout())) : Optional.empty();
+        String log = output.stdout();
+        boolean unmet = log.contains("Depends:") && !log.contains("Conflicts:") && !log.contains("Breaks:"); // apt
+        boolean unavailable = Stream.of(
+                        "Failed to fetch", // apt
+                        "Error downloading packages", // dnf 4 and yum
+                        "Failed to download packages", // dnf 5
+                        "nothing provides", // dnf
+                        "failed to retrieve some files", // pacman
+                        "could not satisfy dependencies", // pacman
+                        "enough free space",
+                        "No space left")
+                .anyMatch(log::contains);
+        return !output.isSuccess() && (unmet || unavailable)
+                ? Optional.of(InstallEngine.summarizeErrors(log))
+                : Optional.empty();
     }
 
     /** Fails if no suitable version can be installed. The error lists the available versions. */

@@ -91,4 +91,15 @@ class EngineStatusReaderTest {
     void matches_a_version_by_prefix(String constraint, String version, boolean expected) {
         assertThat(EngineVersion.matches(constraint, version)).isEqualTo(expected);
     }
+
+    @Test
+    void an_info_that_timed_out_with_empty_values_is_no_running_engine() {
+        EngineStatus status = EngineStatusReader.parse("""
+                installed Docker version 28.5.2, build x
+                version {"Version":"28.5.2","ApiVersion":"1.51"}
+                info {"driver":"","status":null,"root":"","containers":0,"images":0,"swarm":""}
+                """);
+
+        assertThat(status.daemon()).isEmpty();
+    }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -224,6 +225,30 @@ class UntidyHostTest {
                         host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10"))))
                 .hasMessageContainingAll("cannot be downloaded", "docker.io.deb 404");
         assertThat(host.readStatus().binaryVersion()).isEqualTo("19.03.1");
+    }
+
+    @Test
+    void a_missing_dependency_stops_an_upgrade_before_it_installs_anything() throws Exception {
+        assertThatThrownBy(() -> prepareUpgrade(" docker.io : Depends: tini-static but it is not installable"))
+                .hasMessageContaining("docker.io : Depends: tini-static but it is not installable");
+    }
+
+    @Test
+    void a_conflict_with_the_installed_packages_is_left_to_the_installation() {
+        assertThatCode(() -> prepareUpgrade(" containerd.io : Conflicts: containerd\n"
+                        + " docker.io : Depends: runc but it is not going to be installed"))
+                .doesNotThrowAnyException();
+    }
+
+    private static void prepareUpgrade(String unmet) throws Exception {
+        FakeEngineHost old = FakeEngineHost.runningVersion("19.03.1");
+        old.host.stub(
+                "--download-only",
+                100,
+                "The following packages have unmet dependencies:\n" + unmet
+                        + "\nE: Unable to correct problems, you have held broken packages.\n");
+        EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
+        InstallEngine.prepareUpgrade(host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10")));
     }
 
     private void configure(Entries spec) throws Exception {
