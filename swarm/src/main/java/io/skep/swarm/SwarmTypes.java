@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.build.BuildsBeforeDisruptions;
@@ -147,7 +148,7 @@ public final class SwarmTypes {
     public static SortedMap<Address, Resource> withDefaults(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> completed = new TreeMap<>(resources);
         List<Resource> nodes = resources.values().stream()
-                .filter(resource -> resource.address().kind().equals("node"))
+                .filter(resource -> resource.address().is(Kinds.NODE))
                 .toList();
         if (!nodes.isEmpty()) {
             completed.putIfAbsent(Cluster.ADDRESS, SwarmBlock.defaultResource());
@@ -158,7 +159,7 @@ public final class SwarmTypes {
                     .filter(node -> Values.textOf(node.spec(), "role")
                             .filter("manager"::equals)
                             .isPresent())
-                    .forEach(node -> dependencies.add(node.address().as("engine")));
+                    .forEach(node -> dependencies.add(node.address().engine()));
             return new Resource(swarm.address(), swarm.spec(), dependencies, swarm.location());
         });
         // An explicit autolock = false counts too, because autolock stays enabled until the swarm has been updated.

@@ -8,6 +8,7 @@ import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.ssh.config.SshConfigRenderer;
 import io.skep.provision.ssh.config.SshSyntax;
@@ -63,7 +64,7 @@ public final class SshConfig {
         Optional<String> dockerCommand = manager.map(_ -> "docker node ls").or(() -> engine.map(_ -> "docker info"));
         return manager.or(() -> engine)
                 .or(() -> resources(state, "host").findFirst())
-                .map(resource -> state.resources().get(resource.address().as("host")))
+                .map(resource -> state.resources().get(resource.address().host()))
                 .flatMap(host -> hintFor(host, dockerCommand));
     }
 
@@ -98,7 +99,7 @@ public final class SshConfig {
     public static SortedMap<String, ResourceState> sshHosts(State state) {
         TreeMap<String, ResourceState> hosts = new TreeMap<>();
         for (ResourceState resource : state.resources().values()) {
-            if (resource.address().kind().equals("host") && !SimulatedEndpoint.isSimulated(resource.outputs())) {
+            if (resource.address().is(Kinds.HOST) && !SimulatedEndpoint.isSimulated(resource.outputs())) {
                 hosts.put(nameOf(resource), resource);
             }
         }

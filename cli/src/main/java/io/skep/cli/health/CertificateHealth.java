@@ -4,6 +4,7 @@ import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -80,7 +81,7 @@ public record CertificateHealth(
         return new CertificateHealth(
                 Purpose.NODE,
                 node.name(),
-                node.host().map(host -> host.as("node").toString()).orElse(node.id()),
+                node.host().map(host -> host.node().toString()).orElse(node.id()),
                 Optional.of(expiry),
                 ending(
                         node.name(),
@@ -137,7 +138,7 @@ public record CertificateHealth(
     public static Optional<String> status(Address address, Observed observed) {
         return BY_RESOURCE_KIND.containsKey(address.kind())
                         && observed instanceof Observed.Present(Entries values, Entries _)
-                ? Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CHECK)
+                ? Values.textOf(address.is(Kinds.ENGINE) ? Values.entriesOf(values, "tls") : values, CHECK)
                 : Optional.empty();
     }
 

@@ -7,6 +7,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.status.SwarmStatus;
@@ -36,7 +37,7 @@ public record ClusterReading(
     public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
         ReadContext context = refresh.context();
         List<Address> hosts = state.resources().keySet().stream()
-                .filter(address -> address.kind().equals("host"))
+                .filter(address -> address.is(Kinds.HOST))
                 .toList();
         try (var probing = FanOut.start(() -> FanOut.map(hosts, host -> HostProbe.read(state, context, host)))) {
             Optional<SwarmStatus> swarm = Optional.empty();

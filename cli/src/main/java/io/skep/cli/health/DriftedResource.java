@@ -31,7 +31,7 @@ public record DriftedResource(Address address, boolean gone, List<String> attrib
 
     /** Returns the host, if this is a host, an engine or a node. */
     Optional<Address> host() {
-        return Optional.of(address.as("host")).filter(_ -> HOST_KINDS.contains(address.kind()));
+        return Optional.of(address.host()).filter(_ -> HOST_KINDS.contains(address.kind()));
     }
 
     private static List<String> attributes(Change change, RefreshResult refresh) {

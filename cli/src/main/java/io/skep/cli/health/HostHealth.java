@@ -1,6 +1,7 @@
 package io.skep.cli.health;
 
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -36,10 +37,10 @@ public record HostHealth(
         Map<String, NodeStatus> nodes = new HashMap<>();
         inputs.swarm().ifPresent(swarm -> swarm.nodes().forEach(node -> nodes.put(node.id(), node)));
         return inputs.state().resources().keySet().stream()
-                .filter(address -> address.kind().equals("host"))
+                .filter(address -> address.is(Kinds.HOST))
                 .map(host -> {
                     Optional<NodeStatus> node =
-                            inputs.storedOutput(host.as("node"), "node_id").map(nodes::get);
+                            inputs.storedOutput(host.node(), "node_id").map(nodes::get);
                     Verdict verdict = judge(
                             inputs, host, node.filter(_ -> inputs.swarmError().isEmpty()));
                     String name = inputs.storedOutput(host, "name").orElse(host.label());
@@ -54,13 +55,13 @@ public record HostHealth(
     }
 
     private static Verdict judge(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
-        boolean pending = Stream.of(host, host.as("engine"), host.as("node")).anyMatch(inputs::isPending);
+        boolean pending = Stream.of(host, host.engine(), host.node()).anyMatch(inputs::isPending);
         if (pending && inputs.isChanging()) {
             return new Verdict(HostCondition.CHANGING);
         }
         return inputs.observed(host)
                 .flatMap(HostHealth::hostFault)
-                .or(() -> inputs.observed(host.as("engine")).flatMap(HostHealth::engineFault))
+                .or(() -> inputs.observed(host.engine()).flatMap(HostHealth::engineFault))
                 .or(() -> nodeFault(inputs, host, node))
                 .orElseGet(() -> pending ? new Verdict(HostCondition.UNFINISHED) : working(inputs, host, node));
     }
@@ -82,7 +83,7 @@ public record HostHealth(
     }
 
     private static Optional<Verdict> nodeFault(HealthInputs inputs, Address host, Optional<NodeStatus> node) {
-        Optional<Observed> observed = inputs.observed(host.as("node"));
+        Optional<Observed> observed = inputs.observed(host.node());
         Optional<Membership> own = observed.flatMap(_ -> inputs.probe(host)).flatMap(HostProbe::membership);
         String error = own.map(membership -> membership.error().strip()).orElse("");
         String detail = error.isEmpty() ? "" : "its engine reports: " + error;
@@ -112,7 +113,7 @@ public record HostHealth(
         return switch (node.get().availability()) {
             case "drain" ->
                 inputs.state()
-                        .resource(host.as("node"))
+                        .resource(host.node())
                         .flatMap(stored -> ManualDrain.drainedAt(stored.outputs()))
                         .map(at -> new Verdict(HostCondition.DRAINED_MANUALLY, "it has taken no tasks since " + at))
                         .orElse(new Verdict(HostCondition.DRAINED));

@@ -44,7 +44,7 @@ public record HostProbe(
             Optional<Finding> networking;
             try {
                 networking = ContainerNetworking.check(host.label(), context.connectReadOnly(host));
-                if (state.resource(host.as("node")).isPresent()) {
+                if (state.resource(host.node()).isPresent()) {
                     membership = Optional.of(Membership.of(HostEngines.reader(context, host)));
                 }
             } catch (RemoteException e) {
@@ -61,7 +61,7 @@ public record HostProbe(
 
     private static Optional<String> whyUnreachable(State state, ReadContext context, Address host)
             throws InterruptedException {
-        Address engine = host.as("engine");
+        Address engine = host.engine();
         boolean responded =
                 state.resource(engine).isPresent() && !(context.observed(engine) instanceof Observed.Unreachable);
         if (responded
@@ -79,7 +79,7 @@ public record HostProbe(
     }
 
     static boolean isEngineRunning(ReadContext context, Address host) {
-        return context.observed(host.as("engine")) instanceof Observed.Present engine
+        return context.observed(host.engine()) instanceof Observed.Present engine
                 && Values.boolOf(engine.values(), "running").orElse(true);
     }
 }

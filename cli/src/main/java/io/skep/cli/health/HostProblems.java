@@ -63,7 +63,7 @@ record HostProblems(HealthInputs inputs, Remedies remedies) {
         return switch (finding.check()) {
             case "reach" -> host.condition().isError() || host.condition() == HostCondition.CHANGING;
             case "swarm" ->
-                HealthInputs.isCreated(inputs.state(), host.address().as("node"));
+                HealthInputs.isCreated(inputs.state(), host.address().node());
             default -> false;
         };
     }

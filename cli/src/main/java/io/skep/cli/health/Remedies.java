@@ -100,18 +100,18 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
     private boolean hasStaleManagerAddress() {
         return hosts.stream()
                 .filter(this::isManager)
-                .flatMap(host -> inputs.observed(host.address().as("node")).stream())
+                .flatMap(host -> inputs.observed(host.address().node()).stream())
                 .anyMatch(node -> node instanceof Observed.Present(Entries values, Entries _)
                         && Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent());
     }
 
     private boolean isManager(HostHealth host) {
-        return inputs.storedOutput(host.address().as("node"), "role").equals(Optional.of(NodeDocument.MANAGER));
+        return inputs.storedOutput(host.address().node(), "role").equals(Optional.of(NodeDocument.MANAGER));
     }
 
     private boolean managesAutolock(HostHealth host) {
         return inputs.state()
-                .resource(host.address().as("node"))
+                .resource(host.address().node())
                 .filter(node -> NodeDocument.mayBeLocked(node.spec()))
                 .isPresent();
     }

@@ -5,6 +5,7 @@ import static io.skep.cli.health.Problem.manual;
 import io.skep.cli.health.Problem.Subject;
 import io.skep.cli.health.Problem.SubjectKind;
 import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SubnetUsage;
@@ -102,7 +103,7 @@ record SwarmProblems(HealthInputs inputs, Remedies remedies) {
         return inputs.state().resources().values().stream()
                 .filter(stored -> inputs.isChanging()
                         && stored.isPending()
-                        && stored.address().kind().equals("service"))
+                        && stored.address().is(Kinds.SERVICE))
                 .map(stored -> ObjectNames.dockerName(stored.address()))
                 .collect(Collectors.toSet());
     }

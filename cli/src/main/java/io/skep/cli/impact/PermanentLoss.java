@@ -5,6 +5,7 @@ import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
@@ -69,7 +70,7 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         return switch (step) {
             case DestroyHost host when !outlivesSkep(host) -> Optional.of(Kind.HOST);
             case RemoveVolume _ -> Optional.of(Kind.VOLUME);
-            case RemoveContent content when content.address().kind().equals("secret") -> Optional.of(Kind.SECRET);
+            case RemoveContent content when content.address().is(Kinds.SECRET) -> Optional.of(Kind.SECRET);
             case DissolveSwarm _ -> Optional.of(Kind.SWARM);
             default -> Optional.empty();
         };

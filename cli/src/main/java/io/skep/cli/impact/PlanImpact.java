@@ -54,8 +54,8 @@ public record PlanImpact(
                 drains.stream().flatMap(List::stream).map(Drain::node).collect(Collectors.toSet());
         List<Address> undrained = plan.steps().stream()
                 .map(step -> step.step().address())
-                .filter(address -> index.interruptsEngine(address) && !drained.contains(address.as("node")))
-                .map(address -> address.as("host"))
+                .filter(address -> index.interruptsEngine(address) && !drained.contains(address.node()))
+                .map(address -> address.host())
                 .distinct()
                 .sorted()
                 .toList();

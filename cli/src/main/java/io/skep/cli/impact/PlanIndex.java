@@ -82,7 +82,7 @@ final class PlanIndex implements PlanContext {
         return EngineOutage.describe(change).isPresent()
                 || (address.kind().equals(EngineOutage.ENGINE)
                         && change instanceof Change.Replace
-                        && !(change(address.as("host")) instanceof Change.Replace));
+                        && !(change(address.host()) instanceof Change.Replace));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
@@ -36,21 +37,20 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
 
     /** Replays the steps in the plan's order. One order is enough, because the rules put managers in sequence. */
     static Optional<QuorumMargin> of(PlanIndex index) {
-        Set<Address> managers = index.addresses("node").stream()
+        Set<Address> managers = index.addresses(Kinds.NODE).stream()
                 .filter(node -> PlanIndex.isManager(index.before(node)))
                 .collect(Collectors.toCollection(HashSet::new));
         if (managers.isEmpty() || !coversAllManagers(index)) {
             return Optional.empty();
         }
         Set<Address> down = managers.stream()
-                .filter(node ->
-                        isDown(index, node) || isStopped(index, node.as("host")) || isStopped(index, node.as("engine")))
+                .filter(node -> isDown(index, node) || isStopped(index, node.host()) || isStopped(index, node.engine()))
                 .collect(Collectors.toCollection(HashSet::new));
         ManagerCount before = count(managers, down);
         QuorumMargin result = new QuorumMargin(before, before, Optional.empty());
         for (PlannedStep planned : index.plan().steps()) {
             Address address = planned.step().address();
-            Address node = address.as("node");
+            Address node = address.node();
             switch (PlanIndex.unwrap(planned)) {
                 case JoinNode join
                 when PlanIndex.isManager(join.spec()) -> {
@@ -85,8 +85,8 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         Resource swarm = index.plan().desired().get(Cluster.ADDRESS);
         return swarm != null
                 && swarm.dependencies().stream()
-                        .filter(dependency -> dependency.kind().equals("engine"))
-                        .allMatch(engine -> index.covers(engine.as("node")));
+                        .filter(dependency -> dependency.is(Kinds.ENGINE))
+                        .allMatch(engine -> index.covers(engine.node()));
     }
 
     /** Returns whether this is a stopped host or engine. Its change starts it again. */
@@ -101,9 +101,9 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
     private static boolean isDown(PlanIndex index, Address node) {
         Entries before = index.before(node);
         return index.wasUnreachable(node)
-                || index.wasUnreachable(node.as("host"))
-                || (index.wasUnreachable(node.as("engine")) && !isStopped(index, node.as("host")))
-                || index.change(node.as("host")) instanceof Change.Create
+                || index.wasUnreachable(node.host())
+                || (index.wasUnreachable(node.engine()) && !isStopped(index, node.host()))
+                || index.change(node.host()) instanceof Change.Create
                 || !Values.boolOf(before, NodeDocument.JOINED).orElse(true)
                 || Values.boolOf(before, NodeDocument.LOCKED).orElse(false);
     }

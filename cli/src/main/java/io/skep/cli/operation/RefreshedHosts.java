@@ -9,6 +9,7 @@ import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -29,7 +30,7 @@ public record RefreshedHosts(State state, SortedMap<Address, Observed> observed,
     public static RefreshedHosts refresh(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
         TreeMap<Address, Resource> hosts = new TreeMap<>(topology.resources());
-        hosts.keySet().removeIf(address -> !address.kind().equals("host"));
+        hosts.keySet().removeIf(address -> !address.is(Kinds.HOST));
         State state = session.store()
                 .load()
                 .orElseGet(() -> new State("none", 0, topology.name(), new TreeMap<>(), new TreeMap<>()));

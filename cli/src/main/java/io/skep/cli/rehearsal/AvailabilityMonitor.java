@@ -16,6 +16,7 @@ import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
@@ -160,7 +161,7 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
         switch (event) {
             case Event.StepStarted(String id, Step step) -> {
                 if (restarted.contains(step.address())) {
-                    restartingByStep.put(id, step.address().as("host"));
+                    restartingByStep.put(id, step.address().host());
                     // A restart can be over before a sample or the other managers notice it.
                     recordQuorum(NodeStatus::reachable);
                 }
@@ -197,7 +198,7 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
     }
 
     private void sampleOrFail() throws InterruptedException {
-        if (!sample() && !readContext().outputs("node").isEmpty()) {
+        if (!sample() && !readContext().outputs(Kinds.NODE).isEmpty()) {
             throw new UserError(
                     "No manager of the copy responds, so the change was not rehearsed. Run `skep rehearse` again.");
         }

@@ -24,6 +24,7 @@ import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.image.ImageName;
@@ -183,7 +184,7 @@ public final class ClusterCopy implements AutoCloseable {
             lab.destroy(site, host.tag());
         }
         // Destroying a host that does not exist removes a network that has no hosts left.
-        lab.destroy(site, new HostTag(ownership, Address.of("host", "none"), "none"));
+        lab.destroy(site, new HostTag(ownership, Address.of(Kinds.HOST, "none"), "none"));
     }
 
     private void removeBuiltImages() throws RemoteException, InterruptedException {

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -80,7 +81,7 @@ final class CopyAdapter {
     }
 
     static boolean isPredefinedNetwork(Address address) {
-        return address.kind().equals("network") && PREDEFINED_NETWORKS.contains(ObjectNames.dockerName(address));
+        return address.is(Kinds.NETWORK) && PREDEFINED_NETWORKS.contains(ObjectNames.dockerName(address));
     }
 
     private boolean isLeftOut(Address address) {
@@ -124,8 +125,7 @@ final class CopyAdapter {
         return resource.withSpec(
                 simulated
                         ? adapted
-                        : new LabAdapter(address, differences)
-                                .adapt(adapted, change.hasDriver(address.as("host"), "lab")));
+                        : new LabAdapter(address, differences).adapt(adapted, change.hasDriver(address.host(), "lab")));
     }
 
     /** Points constraints that name a real node at its copy, and records the placement that the copy cannot try. */
@@ -162,11 +162,11 @@ final class CopyAdapter {
             return Stream.of(original);
         }
         Optional<String> host = change.state().resources().values().stream()
-                .filter(stored -> stored.address().kind().equals("node"))
+                .filter(stored -> stored.address().is(Kinds.NODE))
                 .filter(node -> Values.textOf(node.outputs(), output)
                         .filter(constraint.expected()::equalsIgnoreCase)
                         .isPresent())
-                .flatMap(node -> change.state().resource(node.address().as("host")).stream())
+                .flatMap(node -> change.state().resource(node.address().host()).stream())
                 .flatMap(stored -> Values.textOf(stored.spec(), "name").stream())
                 .findFirst();
         if (host.isEmpty() && key.equals("node.ip")) {
@@ -229,7 +229,7 @@ final class CopyAdapter {
 
     /** Creates the networks, secrets and configs that a service uses but that were created outside the topology. */
     private void addStandIns(Resource service, SortedMap<Address, Resource> copy) {
-        if (!service.address().kind().equals("service")) {
+        if (!service.address().is(Kinds.SERVICE)) {
             return;
         }
         List<Address> used = new ArrayList<>(NetworkMapper.dependencies(service.spec()));
@@ -245,7 +245,7 @@ final class CopyAdapter {
         for (Address address : used) {
             if (!copy.containsKey(address) && isExternal(address)) {
                 differences.add(address, "Objects that were created outside the topology are stand-ins.");
-                Entries spec = address.kind().equals("network")
+                Entries spec = address.is(Kinds.NETWORK)
                         ? Entries.NONE.with("driver", Values.text("overlay"))
                         : Entries.NONE.with("value", Values.text("placeholder"));
                 copy.put(address, new Resource(address, spec, new TreeSet<>(Set.of(Cluster.ADDRESS)), ""));

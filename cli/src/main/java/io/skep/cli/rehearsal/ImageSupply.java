@@ -6,6 +6,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -68,7 +69,7 @@ final class ImageSupply {
                         .forEach(image -> preloaded.addAll(image.tags()));
             }
             for (Resource resource : resources) {
-                if (resource.address().kind().equals("service")
+                if (resource.address().is(Kinds.SERVICE)
                         && resource.spec().get("image") instanceof Value.Text(String name)) {
                     ImageName image = new ImageName(name);
                     if (!copiedNames.containsKey(name)
@@ -103,7 +104,7 @@ final class ImageSupply {
 
     private List<String> existingArchives(Resource resource) {
         List<String> files = new ArrayList<>(
-                resource.address().kind().equals("engine") ? Values.textsOf(resource.spec(), "preload") : List.of());
+                resource.address().is(Kinds.ENGINE) ? Values.textsOf(resource.spec(), "preload") : List.of());
         if (files.removeIf(file -> !Files.isRegularFile(real.directory().resolve(file)))) {
             differences.add(
                     resource.address(),
@@ -115,7 +116,7 @@ final class ImageSupply {
     /** Saves an image if an engine has it, and returns the name by which the copy knows it. */
     private String save(Address service, ImageName image) throws IOException, RemoteException, InterruptedException {
         List<EngineLocation> locations = new ArrayList<>();
-        real.outputs("node").keySet().forEach(node -> locations.add(EngineLocation.of(node)));
+        real.outputs(Kinds.NODE).keySet().forEach(node -> locations.add(EngineLocation.of(node)));
         locations.add(EngineLocation.LOCAL);
         List<String> incomplete = new ArrayList<>();
         for (EngineLocation location : locations) {

@@ -12,6 +12,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -50,7 +51,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
     /** Returns whether every host is simulated, in which case lab hosts would not resemble them. */
     public boolean isSimulated() {
         return Stream.concat(topology.resources().keySet().stream(), state.resources().keySet().stream())
-                .filter(address -> address.kind().equals("host"))
+                .filter(address -> address.is(Kinds.HOST))
                 .allMatch(host -> hasDriver(host, "simulated"));
     }
 
@@ -66,7 +67,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
 
     /** Returns whether a host's engine has this source before or after the change. */
     boolean hasEngineFrom(Address host, String source) {
-        Address engine = host.as("engine");
+        Address engine = host.engine();
         return Stream.of(
                         state.resource(engine).map(ResourceState::spec),
                         configured(engine).map(Resource::spec))
@@ -90,7 +91,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
                 if (stored.isPending()) {
                     differences.add(
                             address, "The last apply did not finish, so the copy may start from other settings.");
-                    if (address.kind().equals("service") && changes.get(address) instanceof Change.Update update) {
+                    if (address.is(Kinds.SERVICE) && changes.get(address) instanceof Change.Update update) {
                         spec = asObserved(spec, update.before());
                     }
                 }

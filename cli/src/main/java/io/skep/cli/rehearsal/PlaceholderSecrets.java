@@ -3,6 +3,7 @@ package io.skep.cli.rehearsal;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -37,7 +38,7 @@ final class PlaceholderSecrets {
     Resource replaceIn(Resource resource) {
         Address address = resource.address();
         Entries spec = resource.spec();
-        if (address.kind().equals("secret")) {
+        if (address.is(Kinds.SECRET)) {
             Value content = Stream.of("value", "base64", "driver", "unknown")
                     .map(spec::get)
                     .filter(value -> !(value instanceof Value.Nothing))

@@ -4,6 +4,7 @@ import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
@@ -42,7 +43,7 @@ final class InjectedEvents {
     }
 
     private static Attribute hostListAttribute(String name, String description) {
-        return Attribute.optional(name, new Type.ListOf(new Type.Reference("host"), true), description);
+        return Attribute.optional(name, new Type.ListOf(new Type.Reference(Kinds.HOST), true), description);
     }
 
     /** Injects the events. Injects none if the block has errors. */

@@ -6,6 +6,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.provision.doctor.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +41,7 @@ public final class HostMessages {
     /** Recognizes the names of the hosts among the given resources. */
     public static HostMessages forResources(Collection<Address> resources) {
         return new HostMessages(resources.stream()
-                .filter(address -> address.kind().equals("host"))
+                .filter(address -> address.is(Kinds.HOST))
                 .map(Address::label)
                 .collect(Collectors.toSet()));
     }

@@ -114,7 +114,7 @@ public final class StatusMetrics {
                 "Whether the host exists, is running and responds.",
                 cluster.observed(host) instanceof Observed.Present present && !present.isStopped(),
                 labels);
-        if (cluster.state().resource(host.as("engine")).isPresent()) {
+        if (cluster.state().resource(host.engine()).isPresent()) {
             text.flag(
                     "skep_engine_up",
                     "Whether the host's engine is running and responds.",

@@ -54,7 +54,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
                     describeState(host),
                     describeEngine(host)));
             if (!expiries.isEmpty()) {
-                row.add(expiries.getOrDefault(host.as("engine").toString(), ""));
+                row.add(expiries.getOrDefault(host.engine().toString(), ""));
             }
             hosts.addRow(row.toArray(String[]::new));
         }
@@ -74,7 +74,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
     }
 
     private String describeEngine(Address host) {
-        Address engine = host.as("engine");
+        Address engine = host.engine();
         String version = Values.textOf(cluster.refresh().context().outputs(engine), "version")
                 .orElse("");
         if (cluster.state().resource(engine).isEmpty()

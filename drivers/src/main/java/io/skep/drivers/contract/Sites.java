@@ -4,6 +4,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class Sites {
     }
 
     public HostTag tag(String name) {
-        return new HostTag(owner, Address.of("host", name), name);
+        return new HostTag(owner, Address.of(Kinds.HOST, name), name);
     }
 
     public Path ownFolder() {

@@ -2,6 +2,7 @@ package io.skep.drivers.generic;
 
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -49,7 +50,7 @@ final class AccessSchema {
 
     private static Schema jump() {
         List<Attribute> attributes = new ArrayList<>(List.of(
-                optional("host", new Type.Reference("host"), "A host of the topology to use as the jump host."),
+                optional("host", new Type.Reference(Kinds.HOST), "A host of the topology to use as the jump host."),
                 optional("address", new Type.Text(), "Name or IP address, as resolved by the previous jump host."),
                 Attribute.defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
                 optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user.")));

@@ -43,7 +43,7 @@ record ChangedAddress(MachineIdentity identity) {
                 || !desired.driver().equals(stored.driver())
                 || address.isEmpty()
                 || address.equals(Values.textOf(stored.settings(), ADDRESS))
-                || context.outputs(host.as("node")).entries().isEmpty()) {
+                || context.outputs(host.node()).entries().isEmpty()) {
             return atStoredAddress;
         }
         Site site = Site.of(context, HostSpec.settingsForRefresh(target).with(ADDRESS, Values.text(address.get())));

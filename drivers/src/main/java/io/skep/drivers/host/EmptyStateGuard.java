@@ -8,6 +8,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
         State emptyState =
                 OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
         Set<String> drivers = topology.resources().values().stream()
-                .flatMap(resource -> resource.address().kind().equals("host")
+                .flatMap(resource -> resource.address().is(Kinds.HOST)
                         ? Values.textOf(resource.spec(), "driver").stream()
                         : Stream.empty())
                 .collect(Collectors.toSet());

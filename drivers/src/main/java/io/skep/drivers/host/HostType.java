@@ -29,6 +29,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Conversions;
@@ -48,7 +49,7 @@ import java.util.TreeSet;
 public final class HostType implements ResourceType {
 
     /** The resource kind, as it appears in addresses. */
-    public static final String KIND = "host";
+    public static final String KIND = Kinds.HOST;
 
     private static final String SIMULATED = "simulated";
     private static final Set<String> PASSWORDS = Set.of("passphrase", "password", "sudo_password");

@@ -41,7 +41,7 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
                 .map(step -> step.step().address())
                 .filter(address -> !address.kind().equals(HostType.KIND))
                 .filter(address -> changes.get(address) instanceof Change.Delete)
-                .map(address -> address.as(HostType.KIND))
+                .map(address -> address.host())
                 .collect(Collectors.toSet());
         for (ResourceState host : state.resources().values()) {
             if (host.address().kind().equals(HostType.KIND)) {

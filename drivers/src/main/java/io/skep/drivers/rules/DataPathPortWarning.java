@@ -8,6 +8,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
@@ -20,7 +21,7 @@ public final class DataPathPortWarning implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        long port = context.spec(Address.of("swarm", "cluster"))
+        long port = context.spec(Address.of(Kinds.SWARM, "cluster"))
                 .flatMap(swarm -> Values.longOf(swarm, "data_path_port"))
                 .orElse(DEFAULT_PORT);
         if (port == DEFAULT_PORT) {

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
@@ -43,7 +44,7 @@ public final class HookBlock implements BlockType {
                     REMOTE, new Type.ListOf(new Type.Text(), true), "A command to run as root on the affected host."),
             Attribute.optional(
                     RUN_ON,
-                    new Type.Reference("host"),
+                    new Type.Reference(Kinds.HOST),
                     "Another host to run the remote command on, such as a load balancer."),
             Attribute.optional(
                     HOSTS,

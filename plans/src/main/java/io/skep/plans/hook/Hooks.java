@@ -4,6 +4,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -48,7 +49,7 @@ public record Hooks(SortedMap<Address, Entries> specs) {
     public List<Step> steps(HookEvent event, Address subject, String reason) {
         List<Step> steps = new ArrayList<>();
         specs.forEach((hook, spec) -> {
-            if (Values.textsOf(spec, HookBlock.ON).contains(event.keyword()) && selects(spec, subject.as("host"))) {
+            if (Values.textsOf(spec, HookBlock.ON).contains(event.keyword()) && selects(spec, subject.host())) {
                 steps.add(new RunHook(subject, hook, event.keyword(), reason, spec));
             }
         });
@@ -67,8 +68,7 @@ public record Hooks(SortedMap<Address, Entries> specs) {
     /** Returns the address of a host, a host block or a module, or empty if the text is none of these. */
     static Optional<Address> parseSelector(String text) {
         try {
-            return Optional.of(Address.parse(text))
-                    .filter(address -> address.isModule() || address.kind().equals("host"));
+            return Optional.of(Address.parse(text)).filter(address -> address.isModule() || address.is(Kinds.HOST));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -7,6 +7,7 @@ import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.text.value.Value;
@@ -118,7 +119,7 @@ public record RunHook(Address address, Address hook, String event, String reason
             throws RemoteException, InterruptedException {
         Address host = Values.textOf(resolved, HookBlock.RUN_ON)
                 .map(RunHook::referencedHost)
-                .orElse(address.as("host"));
+                .orElse(address.host());
         // The host enforces the limit, so that the command also ends if skep is killed.
         Command shell = Command.mutating(
                         "timeout",
@@ -137,12 +138,12 @@ public record RunHook(Address address, Address hook, String event, String reason
     static Address referencedHost(String reference) {
         return Hooks.parseSelector(reference)
                 .or(() -> Hooks.parseSelector("host." + reference))
-                .orElseGet(() -> Address.of("host", reference));
+                .orElseGet(() -> Address.of(Kinds.HOST, reference));
     }
 
     private Map<String, String> environment(ApplyContext context, Entries resolved) {
-        Entries host = context.outputs(address.as("host"));
-        Entries node = context.outputs(address.as("node"));
+        Entries host = context.outputs(address.host());
+        Entries node = context.outputs(address.node());
         Map<String, String> variables = new TreeMap<>();
         variables.put("SKEP_HOOK_EVENT", event);
         variables.put("SKEP_HOOK_REASON", reason);

@@ -147,6 +147,26 @@ public record Address(String module, String kind, String name, Optional<String> 
         return new Address(module, otherKind, name, key);
     }
 
+    /** Returns whether this is a resource of the given kind. */
+    public boolean is(String otherKind) {
+        return kind.equals(otherKind);
+    }
+
+    /** Returns the host of an engine, a node or another resource that a host block declares. */
+    public Address host() {
+        return as(Kinds.HOST);
+    }
+
+    /** Returns the engine on the same host. */
+    public Address engine() {
+        return as(Kinds.ENGINE);
+    }
+
+    /** Returns the swarm node on the same host. */
+    public Address node() {
+        return as(Kinds.NODE);
+    }
+
     /** Returns the address of the declaring block, without the instance key. */
     public Address block() {
         return new Address(module, kind, name, Optional.empty());

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,7 +22,7 @@ import java.util.Map;
 public final class ArchiveType implements ResourceType {
 
     /** The resource kind, as it appears in addresses. */
-    public static final String KIND = "archive";
+    public static final String KIND = Kinds.ARCHIVE;
 
     @Override
     public String kind() {

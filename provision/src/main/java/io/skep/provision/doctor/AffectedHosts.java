@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.provision.engine.EngineType;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ record AffectedHosts(
         plan.changes().forEach(change -> changes.put(change.address(), change));
         AffectedHosts hosts = new AffectedHosts(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         plan.desired().keySet().stream()
-                .filter(address -> address.kind().equals("host") && isReachable(address, changes, context))
+                .filter(address -> address.is(Kinds.HOST) && isReachable(address, changes, context))
                 .forEach(host -> hosts.classify(host, changes, context));
         return hosts;
     }
@@ -42,11 +43,11 @@ record AffectedHosts(
     private static boolean isReachable(Address host, TreeMap<Address, Change> changes, ReadContext context) {
         return context.observed(host) instanceof Observed.Present
                 && !(changes.get(host) instanceof Change.Replace)
-                && !(context.observed(host.as("engine")) instanceof Observed.Unreachable);
+                && !(context.observed(host.engine()) instanceof Observed.Unreachable);
     }
 
     private void classify(Address host, TreeMap<Address, Change> changes, ReadContext context) {
-        Address engine = host.as("engine");
+        Address engine = host.engine();
         boolean absent = context.observed(engine) instanceof Observed.Absent;
         if (installsEngine(changes.get(engine), absent)) {
             installing.add(host);
@@ -54,11 +55,11 @@ record AffectedHosts(
                 firstInstall.add(host);
             }
         }
-        Change node = changes.get(host.as("node"));
+        Change node = changes.get(host.node());
         if (node instanceof Change.Create || node instanceof Change.Replace) {
             joining.add(host);
         } else if ((node instanceof Change.NoOp || node instanceof Change.Update)
-                && context.observed(host.as("node")) instanceof Observed.Present) {
+                && context.observed(host.node()) instanceof Observed.Present) {
             members.add(host);
         }
     }

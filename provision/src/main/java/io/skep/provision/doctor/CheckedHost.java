@@ -93,7 +93,7 @@ record CheckedHost(
         String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
         ReadOnlyConnection connection = context.connectReadOnly(host);
         HostInspection inspection = HostInspector.inspect(connection, requirements.dataRoot(host), clock);
-        Entries engine = requirements.spec(host.as("engine")).orElse(Entries.NONE);
+        Entries engine = requirements.spec(host.engine()).orElse(Entries.NONE);
         return new CheckedHost(
                 name, connection, inspection, firstInstall ? findInstallProblems(name, connection, engine) : List.of());
     }

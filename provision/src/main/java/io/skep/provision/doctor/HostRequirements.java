@@ -2,6 +2,7 @@ package io.skep.provision.doctor;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     private boolean isSetOnAnyNode(String key) {
         return resources.values().stream()
-                .anyMatch(resource -> resource.address().kind().equals("node")
+                .anyMatch(resource -> resource.address().is(Kinds.NODE)
                         && Values.textOf(resource.spec(), key).isPresent());
     }
 
@@ -71,7 +72,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         }
         int mtu = smallest.get().getValue().mtu();
         List<Resource> overlays = resources.values().stream()
-                .filter(resource -> resource.address().kind().equals("network"))
+                .filter(resource -> resource.address().is(Kinds.NETWORK))
                 .filter(network -> Values.textOf(network.spec(), "driver")
                         .orElse("overlay")
                         .equals("overlay"))
@@ -108,7 +109,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
             boolean overlay = Values.textOf(resource.spec(), "driver")
                     .filter(driver -> !driver.equals("overlay"))
                     .isEmpty();
-            if (address.kind().equals("network") && overlay) {
+            if (address.is(Kinds.NETWORK) && overlay) {
                 Values.textOf(resource.spec(), "subnet").ifPresent(subnets::add);
             }
         });
@@ -120,7 +121,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
      * the swarm.
      */
     public boolean isManager(Address host) {
-        return spec(host.as("node"))
+        return spec(host.node())
                 .flatMap(node -> Values.textOf(node, "role"))
                 .filter("worker"::equals)
                 .isEmpty();
@@ -128,7 +129,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     /** Returns the configured data root of a host's engine, or an empty string if it is not set. */
     public String dataRoot(Address host) {
-        return spec(host.as("engine"))
+        return spec(host.engine())
                 .flatMap(engine -> Values.textOf(engine, "data_root"))
                 .orElse("");
     }
@@ -139,6 +140,6 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
     }
 
     private Optional<Entries> swarmSpec() {
-        return spec(Address.of("swarm", "cluster"));
+        return spec(Address.of(Kinds.SWARM, "cluster"));
     }
 }

@@ -2,6 +2,7 @@ package io.skep.provision.doctor;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -68,7 +69,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 checked.inspection(),
                 context.outputs(host),
                 requirements.isManager(host));
-        Entries node = requirements.spec(host.as("node")).orElse(Entries.NONE);
+        Entries node = requirements.spec(host.node()).orElse(Entries.NONE);
         boolean hasAdvertiseAddress = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
         // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
         String defaultAddress =
@@ -84,7 +85,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                         address,
                         defaultEndpoint.localAddresses(),
                         defaultEndpoint.manager(),
-                        context.observed(host.as("firewall")) instanceof Observed.Present))
+                        context.observed(host.as(Kinds.FIREWALL)) instanceof Observed.Present))
                 : Optional.empty();
     }
 

@@ -49,7 +49,7 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
         return new PinnedSpec(
                 pinnedAttributes,
                 new BundleCheck(context, pinnedSpec, context.directory().resolve(file.get()))
-                                .findProblem(desired.address().as("host"))
+                                .findProblem(desired.address().host())
                                 .map(
                                         problem -> Diagnostic.error("Unusable bundle", subject + ": " + problem + ".")
                                                 .withHint(

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 record EngineRefresher(ReadContext context, RefreshTarget target) {
 
     Observed refresh() throws InterruptedException {
-        Address address = target.address().as("host");
+        Address address = target.address().host();
         return switch (context.observed(address)) {
             case Observed.Absent _ -> new Observed.Absent();
             case Observed.Unreachable unreachable -> unreachable;

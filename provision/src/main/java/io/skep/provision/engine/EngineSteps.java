@@ -188,7 +188,7 @@ public final class EngineSteps {
      * Those steps reactivate the node and report any failure.
      */
     private static String dependentNodeAddress(PlanContext context, Address address) {
-        Address node = address.as("node");
+        Address node = address.node();
         boolean nodeExists = context.change(node) instanceof Change.Update
                 || (context.change(node) instanceof Change.Create create
                         && create.resumed()
@@ -221,7 +221,7 @@ public final class EngineSteps {
     }
 
     static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
-        Address host = address.as("host");
+        Address host = address.host();
         boolean reachable = context.observed(host) instanceof Observed.Present
                 && !(context.observed(address) instanceof Observed.Unreachable);
         if (!reachable || !hostRemains(context, host)) {

@@ -12,6 +12,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
 public final class EngineType implements ResourceType {
 
     /** The resource kind, as it appears in addresses. */
-    public static final String KIND = "engine";
+    public static final String KIND = Kinds.ENGINE;
 
     /**
      * Creates the resource for the {@code engine} block inside a host.
@@ -114,7 +115,7 @@ public final class EngineType implements ResourceType {
     public static void validateSwarmMember(Resource engine, SourceRange range, Diagnostics diagnostics) {
         Entries options = Values.entriesOf(engine.spec(), "options");
         if (Values.boolOf(options, "live-restore").orElse(false)) {
-            Address host = engine.address().as("host");
+            Address host = engine.address().host();
             diagnostics.add(Diagnostic.error(
                             "live-restore is incompatible with swarm mode",
                             host + " is a swarm node, so its engine cannot use live-restore.",
@@ -126,14 +127,14 @@ public final class EngineType implements ResourceType {
         if (FirewallBackend.isRefusedInSwarm(key -> option(options, key), version)) {
             diagnostics.add(Diagnostic.error(
                             "The nftables firewall backend is incompatible with swarm mode",
-                            engine.address().as("host") + " is a swarm node, so its engine cannot use that backend.",
+                            engine.address().host() + " is a swarm node, so its engine cannot use that backend.",
                             range)
                     .withHint(FirewallBackend.REMEDY + "."));
         }
         if (Rootless.isRequested(engine.spec())) {
             diagnostics.add(Diagnostic.error(
                             "A rootless engine cannot join a swarm",
-                            engine.address().as("host") + " is a swarm node, and overlay networks require root.",
+                            engine.address().host() + " is a swarm node, and overlay networks require root.",
                             range)
                     .withHint("Remove rootless from the engine block, or remove the swarm block from the host."));
         }
@@ -205,7 +206,7 @@ public final class EngineType implements ResourceType {
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.replacedIf(
-                dependency.equals(resource.address().as("host")) || dependency.equals(CertificateAuthority.ADDRESS));
+                dependency.equals(resource.address().host()) || dependency.equals(CertificateAuthority.ADDRESS));
     }
 
     @Override

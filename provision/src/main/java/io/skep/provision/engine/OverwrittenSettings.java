@@ -43,7 +43,7 @@ public final class OverwrittenSettings {
 
     /** Returns the warning, if any, for a host that has a {@code daemon.json} but no engine. */
     static Optional<Diagnostic> leftoverFileWarning(ReadContext context, Resource engine) throws InterruptedException {
-        Address host = engine.address().as("host");
+        Address host = engine.address().host();
         if (!(context.observed(host) instanceof Observed.Present)
                 || Hardening.daemonSettings(engine.spec()).entries().isEmpty()) {
             return Optional.empty();

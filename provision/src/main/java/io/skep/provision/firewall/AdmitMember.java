@@ -26,7 +26,7 @@ public record AdmitMember(Address address, Entries spec) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Address host = address.as("host");
+        Address host = address.host();
         SortedSet<String> own = Members.addressesOf(context, context.connect(host), host, context.resolve(spec));
         if (own.isEmpty()) {
             throw new UserError(address.label() + ": cannot find the host's IP address for the firewalls. Set"

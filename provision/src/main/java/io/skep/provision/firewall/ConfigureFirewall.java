@@ -20,7 +20,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -67,7 +68,7 @@ public final class FirewallBlock {
         }
         // The firewall does not wait for the engine's dependencies.
         TreeSet<Address> dependencies = new TreeSet<>(host.dependencies());
-        dependencies.removeIf(dependency -> !dependency.kind().equals("host"));
+        dependencies.removeIf(dependency -> !dependency.is(Kinds.HOST));
         dependencies.add(host.address());
         return new Resource(
                 host.address().as(FirewallType.KIND), body.with(STATUS, ACTIVE), dependencies, range.toString());
@@ -95,11 +96,11 @@ public final class FirewallBlock {
         for (Resource firewall : firewalls) {
             Address address = firewall.address();
             Entries spec = firewall.spec().with(MEMBER, Values.bool(memberFirewalls.contains(address)));
-            Resource node = resources.get(address.as("node"));
+            Resource node = resources.get(address.node());
             if (node != null) {
                 spec = spec.with(SWARM_PORTS, swarmPorts(node.spec(), dataPathPort));
             }
-            Value tlsPort = Optional.ofNullable(resources.get(address.as("engine")))
+            Value tlsPort = Optional.ofNullable(resources.get(address.engine()))
                     .flatMap(engine -> tlsPort(engine.spec()))
                     .<Value>map(Values::number)
                     .orElse(Value.NOTHING);

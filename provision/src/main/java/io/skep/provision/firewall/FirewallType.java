@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 public final class FirewallType implements ResourceType {
 
     /** The resource kind, as it appears in addresses. */
-    public static final String KIND = "firewall";
+    public static final String KIND = Kinds.FIREWALL;
 
     @Override
     public String kind() {
@@ -56,7 +57,7 @@ public final class FirewallType implements ResourceType {
 
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        Address host = target.address().as("host");
+        Address host = target.address().host();
         return switch (context.observed(host)) {
             case Observed.Absent _ -> new Observed.Absent();
             case Observed.Unreachable unreachable -> unreachable;
@@ -99,7 +100,7 @@ public final class FirewallType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(resource.address().as("host")));
+        return Coupling.replacedIf(dependency.equals(resource.address().host()));
     }
 
     @Override
@@ -118,7 +119,7 @@ public final class FirewallType implements ResourceType {
     }
 
     private static Step removal(Address address, PlanContext context) {
-        Address host = address.as("host");
+        Address host = address.host();
         boolean hostLeaves =
                 context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace;
         boolean lost = hostLeaves && context.observed(address) instanceof Observed.Unreachable;

@@ -76,7 +76,7 @@ public final class FirewallsAroundMembership implements OrderRule {
     }
 
     private static Address nodeOf(Node step) {
-        return step.step().address().as("node");
+        return step.step().address().node();
     }
 
     private static List<Node> steps(StepGraph graph, Class<? extends Step> type) {

@@ -38,7 +38,7 @@ public final class MemberType implements ResourceType {
         for (String name : NODE_ADDRESSES) {
             spec = spec.with(name, node.spec().get(name));
         }
-        Address host = node.address().as("host");
+        Address host = node.address().host();
         return new Resource(host.as(KIND), spec, new TreeSet<>(Set.of(host)), node.location());
     }
 
@@ -70,7 +70,7 @@ public final class MemberType implements ResourceType {
     }
 
     private static boolean hasMoved(ReadContext context, RefreshTarget target) throws InterruptedException {
-        Address host = target.address().as("host");
+        Address host = target.address().host();
         Observed observed = context.observed(host);
         if (target.desired().isEmpty() || !(observed instanceof Observed.Present) || observed.isStopped()) {
             return false;
@@ -98,7 +98,7 @@ public final class MemberType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(resource.address().as("host")));
+        return Coupling.replacedIf(dependency.equals(resource.address().host()));
     }
 
     @Override
@@ -121,7 +121,7 @@ public final class MemberType implements ResourceType {
 
     private static boolean keepsNode(Address member, PlanContext context) {
         return context.change(member) instanceof Change.Replace
-                && !(context.change(member.as("host")) instanceof Change.Replace);
+                && !(context.change(member.host()) instanceof Change.Replace);
     }
 
     @Override

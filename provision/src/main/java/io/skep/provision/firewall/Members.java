@@ -8,6 +8,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -75,12 +76,11 @@ final class Members {
      */
     static SortedSet<String> current(ReadContext context, Set<Address> excluded) {
         List<String> addresses = new ArrayList<>(recorded(context, excluded));
-        context.outputs("node").forEach((node, outputs) -> {
+        context.outputs(Kinds.NODE).forEach((node, outputs) -> {
             Address member = node.as(MemberType.KIND);
             if (!excluded.contains(member) && context.outputs(member).get(ADDRESSES) instanceof Value.Nothing) {
                 Values.textOf(outputs, "address").ifPresent(addresses::add);
-                Values.textOf(context.outputs(node.as("host")), "private_address")
-                        .ifPresent(addresses::add);
+                Values.textOf(context.outputs(node.host()), "private_address").ifPresent(addresses::add);
             }
         });
         return literals(addresses);
@@ -90,7 +90,7 @@ final class Members {
     static void publish(ApplyContext context, Collection<Address> firewalls, SortedSet<String> addresses)
             throws RemoteException, InterruptedException {
         for (Address firewall : firewalls) {
-            Address host = firewall.as("host");
+            Address host = firewall.host();
             if (FirewallType.isMember(context.outputs(firewall)) && !isStillDown(context, firewall)) {
                 write(context.connect(host), host, addresses);
             }
@@ -111,7 +111,7 @@ final class Members {
             return false;
         }
         try {
-            context.connectReadOnly(firewall.as("host")).query(FirewallStatus.COMMAND);
+            context.connectReadOnly(firewall.host()).query(FirewallStatus.COMMAND);
             return false;
         } catch (RemoteException failure) {
             context.progress("note: skipping the firewall on " + firewall.label() + ": " + failure.getMessage());

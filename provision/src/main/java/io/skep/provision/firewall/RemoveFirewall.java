@@ -11,7 +11,7 @@ public record RemoveFirewall(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.SortedSet;
@@ -40,7 +41,7 @@ public final class TlsRestartWarning implements OrderRule {
 
     private static boolean restartsContainers(Change change) {
         return change instanceof Change.Update update
-                && update.address().kind().equals("engine")
+                && update.address().is(Kinds.ENGINE)
                 && update.differences().stream()
                         .anyMatch(difference -> difference.path().startsWith("tls."))
                 && !Values.boolOf(Values.entriesOf(update.after(), "options"), LIVE_RESTORE)

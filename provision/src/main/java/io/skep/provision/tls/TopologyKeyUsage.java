@@ -4,6 +4,7 @@ import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 
@@ -28,7 +29,7 @@ public record TopologyKeyUsage(Path dataDirectory) implements KeyUsage {
         // A host whose creation is unfinished may already have the key installed, although its outputs do not name the
         // key yet.
         return state.resources().values().stream()
-                .filter(resource -> resource.address().kind().equals("host"))
+                .filter(resource -> resource.address().is(Kinds.HOST))
                 .anyMatch(host -> host.isPending()
                         || Values.textOf(host.outputs(), "key").orElse("").endsWith(key));
     }

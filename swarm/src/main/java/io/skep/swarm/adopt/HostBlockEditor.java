@@ -6,6 +6,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.AdoptedResource;
@@ -73,7 +74,7 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
     }
 
     private static String blockType(AdoptedResource block) {
-        return block.address().kind().equals("node") ? "swarm" : block.address().kind();
+        return block.address().is(Kinds.NODE) ? "swarm" : block.address().kind();
     }
 
     private static String editFile(SourceFile file, SortedMap<String, List<AdoptedResource>> byName) {

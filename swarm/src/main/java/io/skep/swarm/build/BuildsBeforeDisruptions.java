@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                     .flatMap(host -> checkBuildHost(build.address(), host, context))
                     .ifPresent(errors::add);
             Optional<Address> replaced = buildHost
-                    .map(host -> host.as("engine"))
+                    .map(host -> host.engine())
                     .filter(engine -> context.change(engine) instanceof Change.Replace);
             if (replaced.isEmpty()) {
                 graph.orderAllAfter(
@@ -37,8 +38,8 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                                 .toList(),
                         node);
             } else if (context.desiredAddresses("node").stream()
-                    .anyMatch(other -> !other.equals(replaced.get().as("node"))
-                            && context.change(other) instanceof Change.Replace)) {
+                    .anyMatch(other ->
+                            !other.equals(replaced.get().node()) && context.change(other) instanceof Change.Replace)) {
                 errors.add(Diagnostic.error(
                                 "Build host is being replaced",
                                 context.describe(build.address()) + " must be built on "
@@ -50,7 +51,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
             }
             graph.orderAllAfter(
                     graph.steps().stream()
-                            .filter(other -> other.step().address().kind().equals("service"))
+                            .filter(other -> other.step().address().is(Kinds.SERVICE))
                             .toList(),
                     node);
         }
@@ -58,7 +59,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
     }
 
     private static Optional<Diagnostic> checkBuildHost(Address image, Address host, PlanContext context) {
-        if (context.desiredAddresses("engine").contains(host.as("engine"))) {
+        if (context.desiredAddresses("engine").contains(host.engine())) {
             return Optional.empty();
         }
         String problem =

@@ -23,7 +23,7 @@ import java.util.Set;
 record CopyImages(Address address, Entries spec) implements Step {
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class ImageBlock implements BlockType {
         }
         validateSecrets(block);
         SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        new ImageSpec(body).buildHost().ifPresent(host -> dependencies.add(host.as("engine")));
+        new ImageSpec(body).buildHost().ifPresent(host -> dependencies.add(host.engine()));
         return List.of(
                 new Resource(block.address(), body, dependencies, block.range().toString()));
     }

@@ -73,10 +73,7 @@ public final class ImagePlacement {
         Resource holder = resources.getOrDefault(
                 address,
                 new Resource(
-                        address,
-                        Entries.NONE,
-                        new TreeSet<>(Set.of(node.as("host"), node.as("engine"))),
-                        image.location()));
+                        address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), image.location()));
         String key = image.address().toString();
         Entries spec = withEntry(holder.spec(), NodeImagesType.IMAGES, key, ImageType.nameOf(image.address()));
         List<List<String>> limits =
@@ -133,7 +130,7 @@ public final class ImagePlacement {
 
     private ObjectNode document(Address node) {
         return documents.computeIfAbsent(
-                node, _ -> NodeAttributes.declared(spec(node.as("host")), spec(node.as("engine")), spec(node)));
+                node, _ -> NodeAttributes.declared(spec(node.host()), spec(node.engine()), spec(node)));
     }
 
     private Entries spec(Address address) {

@@ -1,5 +1,6 @@
 package io.skep.swarm.build;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -39,7 +40,7 @@ public final class ImageSchema {
                     "The platform to build for. Default: that of the engine that builds."),
             Attribute.optional(
                     BUILD_HOST,
-                    new Type.Reference("host"),
+                    new Type.Reference(Kinds.HOST),
                     "The host whose engine builds the image. Default: the local engine."),
             Attribute.optional(
                     CACHE_LIMIT,

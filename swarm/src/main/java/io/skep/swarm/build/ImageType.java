@@ -13,6 +13,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.OpaqueValues;
@@ -157,8 +158,7 @@ public final class ImageType implements ResourceType {
 
     /** Only warns, because a hook may create the file. An {@code archive} that the image depends on is trusted to. */
     private static List<Diagnostic> missingArchives(ReadContext context, Resource image, String subject) {
-        if (image.dependencies().stream()
-                .anyMatch(dependency -> dependency.kind().equals("archive"))) {
+        if (image.dependencies().stream().anyMatch(dependency -> dependency.is(Kinds.ARCHIVE))) {
             return List.of();
         }
         return new ImageSpec(image.spec())
@@ -238,7 +238,7 @@ public final class ImageType implements ResourceType {
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
         return Values.textOf(desiredSpec(dependencyChange), "file")
-                .filter(file -> dependencyChange.address().kind().equals("archive"))
+                .filter(file -> dependencyChange.address().is(Kinds.ARCHIVE))
                 .filter(new ImageSpec(desired).preload()::contains)
                 .map(file ->
                         new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
@@ -292,7 +292,7 @@ public final class ImageType implements ResourceType {
                 .builder()
                 .host()
                 .ifPresent(host -> steps.addAll(builderSetup.steps(
-                        address, host, context.spec(host.as("engine")).orElse(Entries.NONE))));
+                        address, host, context.spec(host.engine()).orElse(Entries.NONE))));
         steps.add(new BuildImage(address, spec, built.values(), built.revisionAfter(context.change(address))));
         return steps;
     }

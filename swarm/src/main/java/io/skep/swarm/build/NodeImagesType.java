@@ -61,7 +61,7 @@ public final class NodeImagesType implements ResourceType {
 
     /** Returns a host's platform. The host needs no engine yet. */
     static Platform platformOf(ReadContext context, Address host) throws RemoteException, InterruptedException {
-        CommandResult result = context.connectReadOnly(host.as("host")).query(Command.readOnly("uname", "-m"));
+        CommandResult result = context.connectReadOnly(host.host()).query(Command.readOnly("uname", "-m"));
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.label() + ": `uname -m` failed: " + result.stderr().strip(), false);
@@ -101,7 +101,7 @@ public final class NodeImagesType implements ResourceType {
 
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        Observed engine = context.observed(target.address().as("engine"));
+        Observed engine = context.observed(target.address().engine());
         if (target.stored().isEmpty() || engine instanceof Observed.Absent) {
             return new Observed.Absent();
         } else if (engine instanceof Observed.Unreachable) {
@@ -128,7 +128,7 @@ public final class NodeImagesType implements ResourceType {
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
         Address address = desired.address();
-        Observed host = context.observed(address.as("host"));
+        Observed host = context.observed(address.host());
         if (!(host instanceof Observed.Present) || host.isStopped() || observed instanceof Observed.Unreachable) {
             return PinnedSpec.NONE;
         }

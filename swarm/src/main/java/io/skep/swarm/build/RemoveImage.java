@@ -35,7 +35,7 @@ record RemoveImage(Address address, Entries spec) implements Step {
         if (builder.equals(EngineLocation.LOCAL)) {
             removeLocalCopies(context, repository);
         } else if (builder.host()
-                .filter(host -> context.observed(host.as("engine")) instanceof Observed.Present)
+                .filter(host -> context.observed(host.engine()) instanceof Observed.Present)
                 .isPresent()) {
             new ImagePruner(context, builder.api(context)).removeRepository(repository);
         }

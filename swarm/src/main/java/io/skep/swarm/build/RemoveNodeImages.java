@@ -11,7 +11,7 @@ import io.skep.swarm.manager.HostEngines;
 record RemoveNodeImages(Address address) implements Step {
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

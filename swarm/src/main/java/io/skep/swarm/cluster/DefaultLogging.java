@@ -5,6 +5,7 @@ import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
@@ -35,10 +36,10 @@ public final class DefaultLogging {
                 .map(swarm -> Values.entriesOf(swarm.spec(), BLOCK))
                 .orElse(Entries.NONE);
         if (!log.entries().isEmpty()) {
-            resources.replaceAll((address, resource) -> address.kind().equals("service")
-                            && !resource.spec().entries().containsKey(BLOCK)
-                    ? resource.withSpec(resource.spec().with(BLOCK, log))
-                    : resource);
+            resources.replaceAll((address, resource) ->
+                    address.is(Kinds.SERVICE) && !resource.spec().entries().containsKey(BLOCK)
+                            ? resource.withSpec(resource.spec().with(BLOCK, log))
+                            : resource);
         }
     }
 }

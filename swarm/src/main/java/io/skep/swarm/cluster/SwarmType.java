@@ -9,6 +9,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -92,7 +93,7 @@ public final class SwarmType implements ResourceType {
     }
 
     private static boolean isAbandoned(ReadContext context, RefreshTarget target, Address manager) {
-        return context.isBeingRemoved(manager.as("node"))
+        return context.isBeingRemoved(manager.node())
                 && !target.outputs().entries().containsKey(OwnerLabels.IMPORTED)
                 && Stream.of("node", "network", "secret", "config")
                         .allMatch(kind -> context.outputs(kind).isEmpty());
@@ -114,7 +115,7 @@ public final class SwarmType implements ResourceType {
      */
     private static Observed discover(ReadContext context, RefreshTarget target) throws InterruptedException {
         Optional<String> connectionError = Optional.empty();
-        for (Address host : context.outputs("host").keySet()) {
+        for (Address host : context.outputs(Kinds.HOST).keySet()) {
             if (!mayHaveEngine(context, host)) {
                 continue;
             }
@@ -141,7 +142,7 @@ public final class SwarmType implements ResourceType {
      * the topology.
      */
     private static boolean mayHaveEngine(ReadContext context, Address host) {
-        Address engine = host.as("engine");
+        Address engine = host.engine();
         return context.observed(engine) instanceof Observed.Present
                 || !context.outputs(engine).entries().isEmpty();
     }
@@ -175,7 +176,7 @@ public final class SwarmType implements ResourceType {
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
         List<String> connectionErrors = new ArrayList<>();
-        for (Address host : context.outputs("host").keySet()) {
+        for (Address host : context.outputs(Kinds.HOST).keySet()) {
             try {
                 Membership membership = Membership.of(HostEngines.reader(context, host));
                 if (membership.isManager() && membership.clusterId().equals(id)) {
@@ -209,11 +210,11 @@ public final class SwarmType implements ResourceType {
     /** Engines are replaced one at a time, so the swarm is lost only if it has a single manager. */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        if (!dependency.kind().equals("engine")) {
+        if (!dependency.is(Kinds.ENGINE)) {
             return Coupling.ORDER;
         }
         long managers = resource.dependencies().stream()
-                .filter(other -> other.kind().equals("engine"))
+                .filter(other -> other.is(Kinds.ENGINE))
                 .count();
         return managers > 1 ? Coupling.SURVIVES : Coupling.REPLACED;
     }
@@ -228,7 +229,7 @@ public final class SwarmType implements ResourceType {
         Entries after = create.after();
         Optional<Address> initializedOn = Cluster.initializedOn(context);
         Optional<Address> retainedHost =
-                initializedOn.filter(host -> context.desiredAddresses("node").contains(host.as("node")));
+                initializedOn.filter(host -> context.desiredAddresses("node").contains(host.node()));
         Address firstHost = retainedHost.orElseGet(() -> firstManager(context));
         List<Step> steps = new ArrayList<>();
         if (initializedOn.isPresent() && retainedHost.isEmpty()) {
@@ -253,12 +254,12 @@ public final class SwarmType implements ResourceType {
                         .filter("manager"::equals)
                         .isPresent())
                 .findFirst()
-                .map(node -> node.as("host"))
+                .map(node -> node.host())
                 .orElse(Cluster.ADDRESS);
     }
 
     private static Entries nodeSpec(PlanContext context, Address firstHost) {
-        Entries spec = context.spec(firstHost.as("node")).orElse(Entries.NONE);
+        Entries spec = context.spec(firstHost.node()).orElse(Entries.NONE);
         return NodeAddresses.addressAttributes(spec);
     }
 

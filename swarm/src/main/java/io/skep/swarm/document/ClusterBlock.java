@@ -5,6 +5,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collection;
@@ -60,7 +61,7 @@ public record ClusterBlock(
     public List<Resource> resources(EvaluatedBlock block) {
         validator.accept(block);
         SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        dependencies.add(Address.of("swarm", "cluster"));
+        dependencies.add(Address.of(Kinds.SWARM, "cluster"));
         dependencies.addAll(references.apply(block.body()));
         return List.of(new Resource(
                 block.address(),

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -43,7 +44,7 @@ public record PlannedNode(
                 .ifPresent(survey -> survey.nodes()
                         .forEach(node -> surveyed.put(node.path("ID").asString(""), node)));
         List<PlannedNode> nodes = new ArrayList<>();
-        for (Address address : context.addresses("node")) {
+        for (Address address : context.addresses(Kinds.NODE)) {
             Entries outputs =
                     context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
             Optional<ObjectNode> before = NodeDocument.id(outputs)
@@ -52,14 +53,14 @@ public record PlannedNode(
                             .map(values -> fromAttributes(context, address, values, outputs)));
             nodes.add(of(context, address, before));
         }
-        surveyed.forEach((id, node) ->
-                nodes.add(new PlannedNode(Address.of("node", id), Optional.of(node), Optional.of(node), false, false)));
+        surveyed.forEach((id, node) -> nodes.add(
+                new PlannedNode(Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), false, false)));
         return nodes;
     }
 
     private static PlannedNode of(PlanContext context, Address address, Optional<ObjectNode> before) {
         Change change = context.change(address);
-        boolean hostDestroyed = destroys(context.change(address.as("host")));
+        boolean hostDestroyed = destroys(context.change(address.host()));
         Optional<ObjectNode> after = switch (change) {
             case Change.Delete _ -> Optional.empty();
             case Change.Forget _ -> before.filter(_ -> !hostDestroyed);
@@ -81,7 +82,7 @@ public record PlannedNode(
                 yield Optional.of(withSettings(context, node, List.of(), address));
             }
         };
-        Change engine = context.change(address.as("engine"));
+        Change engine = context.change(address.engine());
         boolean interrupted = destroys(change)
                 || hostDestroyed
                 || destroys(engine)
@@ -112,11 +113,11 @@ public record PlannedNode(
 
     private static ObjectNode joining(PlanContext context, Address address) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        String name = context.spec(address.as("host"))
+        String name = context.spec(address.host())
                 .flatMap(host -> Values.textOf(host, "name"))
                 .orElse(address.label());
         node.putObject("Description").put("Hostname", name);
-        valuesBefore(context, address.as("engine"))
+        valuesBefore(context, address.engine())
                 .ifPresent(
                         engine -> NodeAttributes.putLabels(node.withObject("/Description/Engine"), engine, List.of()));
         return node;
@@ -145,7 +146,7 @@ public record PlannedNode(
 
     private static ObjectNode withEngineLabels(PlanContext context, Address address, ObjectNode node) {
         ObjectNode engine = node.withObject("/Description/Engine");
-        switch (context.change(address.as("engine"))) {
+        switch (context.change(address.engine())) {
             // An interrupted update may have removed labels from the file that the engine has yet to read.
             case Change.Update update ->
                 NodeAttributes.putLabels(

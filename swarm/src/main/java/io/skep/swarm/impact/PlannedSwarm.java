@@ -3,6 +3,7 @@ package io.skep.swarm.impact;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.placement.Placement;
@@ -44,8 +45,7 @@ public final class PlannedSwarm {
                         .noneMatch(node -> node.interrupted()
                                 || (node.before().isPresent()
                                         && !(context.change(node.address()) instanceof Change.NoOp
-                                                && context.change(node.address().as("engine"))
-                                                        instanceof Change.NoOp)));
+                                                && context.change(node.address().engine()) instanceof Change.NoOp)));
     }
 
     /** Returns a forecast for every service of the topology, of the state and of the survey. */
@@ -54,13 +54,13 @@ public final class PlannedSwarm {
         survey.ifPresent(read -> read.services()
                 .forEach(service -> surveyed.put(service.at("/Spec/Name").asString(""), service)));
         List<ServiceForecast> services = new ArrayList<>();
-        for (Address address : context.addresses("service")) {
+        for (Address address : context.addresses(Kinds.SERVICE)) {
             Optional<Entries> before = PlannedNode.valuesBefore(context, address);
             Optional<ObjectNode> document = before.map(_ -> surveyed.remove(ObjectNames.dockerName(address)));
             services.add(forecast(address, true, before, context.change(address), document));
         }
         surveyed.forEach((name, document) -> {
-            Address address = Address.of("service", name);
+            Address address = Address.of(Kinds.SERVICE, name);
             Entries values = ServiceDocument.read(document, Entries.NONE, Map.of(), Map.of());
             services.add(
                     forecast(address, false, Optional.of(values), new Change.NoOp(address), Optional.of(document)));

@@ -8,6 +8,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -97,7 +98,7 @@ public record RecoveryImpact(SortedSet<String> services, List<Diagnostic> warnin
         @Override
         public Change change(Address address) {
             return spec(address)
-                    .filter(spec -> address.kind().equals("node")
+                    .filter(spec -> address.is(Kinds.NODE)
                             && Values.textOf(spec, "role").equals(Optional.of(NodeDocument.MANAGER)))
                     .<Change>map(spec -> new Change.Replace(address, spec, spec, List.of()))
                     .orElseGet(() -> new Change.NoOp(address));

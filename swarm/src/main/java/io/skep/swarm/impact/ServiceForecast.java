@@ -3,6 +3,7 @@ package io.skep.swarm.impact;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -93,7 +94,7 @@ final class ServiceForecast {
                 volumes.isEmpty()
                         ? List.of()
                         : destroyedHolders().stream()
-                                .map(node -> node.address().as("host"))
+                                .map(node -> node.address().host())
                                 .toList(),
                 isUnplaceable(effects));
     }
@@ -137,7 +138,7 @@ final class ServiceForecast {
     private boolean isStrayOn(PlannedNode node) {
         return node.before().filter(former::satisfiesConstraints).isEmpty()
                 && !(swarm.context().change(node.address()) instanceof Change.NoOp
-                        && swarm.context().change(node.address().as("engine")) instanceof Change.NoOp);
+                        && swarm.context().change(node.address().engine()) instanceof Change.NoOp);
     }
 
     List<PlannedNode> destroyedHolders() {
@@ -156,7 +157,7 @@ final class ServiceForecast {
         List<Address> attached = new ArrayList<>(NetworkMapper.dependencies(before));
         attached.addAll(
                 NetworkMapper.dependencies(context.spec(update.address()).orElse(Entries.NONE)));
-        return context.addresses("network").stream()
+        return context.addresses(Kinds.NETWORK).stream()
                 .filter(network -> attached.contains(network.withoutDeposedSuffix()))
                 .anyMatch(network -> context.change(network) instanceof Change.Replace
                         || (network.isDeposed() && context.change(network) instanceof Change.Delete));
@@ -169,7 +170,7 @@ final class ServiceForecast {
                 .flatMap(mount -> Values.textOf(mount, "source").stream())
                 .collect(Collectors.toSet());
         return !sources.isEmpty()
-                && context.addresses("volume").stream()
+                && context.addresses(Kinds.VOLUME).stream()
                         .filter(volume -> sources.contains(ObjectNames.dockerName(volume.withoutDeposedSuffix()))
                                 || PlannedNode.valuesBefore(context, volume)
                                         .flatMap(values -> Values.textOf(values, "group"))

@@ -35,9 +35,9 @@ public final class LegacyImporter {
      */
     static Observed observe(ResourceType type, ReadContext context, RefreshTarget target, String importId)
             throws InterruptedException {
-        Address host = target.address().as("host");
+        Address host = target.address().host();
         if (context.observed(host) instanceof Observed.Absent
-                || context.observed(host.as("engine")) instanceof Observed.Absent) {
+                || context.observed(host.engine()) instanceof Observed.Absent) {
             return new Observed.Absent();
         }
         List<LegacyContainer> containers;

@@ -40,9 +40,9 @@ final class LegacyRefresher {
     }
 
     static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
-        Address host = target.address().as("host");
+        Address host = target.address().host();
         if (context.observed(host) instanceof Observed.Absent
-                || context.observed(host.as("engine")) instanceof Observed.Absent) {
+                || context.observed(host.engine()) instanceof Observed.Absent) {
             return new Observed.Absent();
         }
         try {
@@ -142,7 +142,7 @@ final class LegacyRefresher {
         // The advertised address does not matter for a resource that is no longer configured.
         Optional<String> address = target.desired().isEmpty()
                 ? Optional.empty()
-                : Optional.of(AdvertiseAddress.resolve(context, target.address().as("host"), target.spec()));
+                : Optional.of(AdvertiseAddress.resolve(context, target.address().host(), target.spec()));
         for (LegacyContainer container : owned.values()) {
             differences.addAll(LegacyContainerSpec.findDeviations(container));
             boolean advertiseDiffers = address.isPresent()

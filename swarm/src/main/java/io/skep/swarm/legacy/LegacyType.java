@@ -11,6 +11,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -50,7 +51,7 @@ public final class LegacyType implements ResourceType {
      */
     public static Resource resource(Address host, Entries body, SortedSet<Address> dependsOn, String location) {
         TreeSet<Address> dependencies = new TreeSet<>(dependsOn);
-        dependencies.addAll(List.of(host, host.as("engine")));
+        dependencies.addAll(List.of(host, host.engine()));
         Entries spec =
                 body.with(LegacySchema.RUNNING, Values.bool(true)).with(LegacySchema.UNLIKE, Values.texts(List.of()));
         return new Resource(host.as(KIND), spec, dependencies, location);
@@ -100,9 +101,9 @@ public final class LegacyType implements ResourceType {
     public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
         List<OwnedResource> resources = new ArrayList<>();
         Set<Address> reported = new TreeSet<>();
-        for (Address host : context.outputs("host").keySet()) {
+        for (Address host : context.outputs(Kinds.HOST).keySet()) {
             if (context.observed(host) instanceof Observed.Absent
-                    || context.observed(host.as("engine")) instanceof Observed.Absent) {
+                    || context.observed(host.engine()) instanceof Observed.Absent) {
                 continue;
             }
             for (LegacyContainer container : LegacyContainers.list(HostEngines.reader(context, host))) {
@@ -117,8 +118,8 @@ public final class LegacyType implements ResourceType {
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(resource.address().as("host"))
-                || dependency.equals(resource.address().as("engine")));
+        return Coupling.replacedIf(dependency.equals(resource.address().host())
+                || dependency.equals(resource.address().engine()));
     }
 
     @Override

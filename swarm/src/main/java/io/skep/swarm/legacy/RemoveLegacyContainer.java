@@ -22,7 +22,7 @@ public record RemoveLegacyContainer(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -31,7 +31,7 @@ public record RunLegacyContainer(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override
@@ -48,7 +48,7 @@ public record RunLegacyContainer(
         EngineApi engine = HostEngines.api(context, address);
         Entries desired = context.resolve(spec);
         LegacyContainerSpec containerSpec =
-                LegacyContainerSpec.of(role(), desired, AdvertiseAddress.resolve(context, address.as("host"), desired));
+                LegacyContainerSpec.of(role(), desired, AdvertiseAddress.resolve(context, address.host(), desired));
         Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
         List<String> differences =
                 existing.isEmpty() ? List.of() : findDifferences(context, engine, containerSpec, existing.get());

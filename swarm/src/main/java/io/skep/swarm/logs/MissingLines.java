@@ -1,6 +1,7 @@
 package io.skep.swarm.logs;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.resource.Kinds;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,7 +28,7 @@ final class MissingLines {
     }
 
     private static String describeNode(String id, ReadContext context) {
-        return context.findByOutput("node", "node_id", id).stream()
+        return context.findByOutput(Kinds.NODE, "node_id", id).stream()
                 .findFirst()
                 .map(node -> "host " + node.label())
                 .orElse("node " + id);

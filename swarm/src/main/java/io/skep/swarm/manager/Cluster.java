@@ -3,6 +3,7 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -19,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 public final class Cluster {
 
     /** The only address of kind {@code swarm}. */
-    public static final Address ADDRESS = Address.of("swarm", "cluster");
+    public static final Address ADDRESS = Address.of(Kinds.SWARM, "cluster");
 
     public static final String ID = "cluster_id";
     public static final String CA_DIGEST = "ca_digest";

@@ -65,7 +65,7 @@ public final class FormerMember {
             throws RemoteException, InterruptedException {
         String suffix = "rejoin-" + nodeId;
         String path = SwarmDirectory.copyPath(dataRoot, suffix);
-        CommandResult result = context.connect(node.as("host")).run(SwarmDirectory.copy(dataRoot, suffix));
+        CommandResult result = context.connect(node.host()).run(SwarmDirectory.copy(dataRoot, suffix));
         if (!result.isSuccess()) {
             throw new RemoteException(
                             node.label()

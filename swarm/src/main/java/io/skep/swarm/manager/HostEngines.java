@@ -19,12 +19,12 @@ public final class HostEngines {
     /** Returns a read-only client for the engine. */
     public static EngineReader reader(ReadContext context, Address address)
             throws RemoteException, InterruptedException {
-        return new EngineReader(address.label(), context.connectReadOnly(address.as("host")));
+        return new EngineReader(address.label(), context.connectReadOnly(address.host()));
     }
 
     /** Returns a client that can modify the engine. */
     public static EngineApi api(ApplyContext context, Address address) throws RemoteException, InterruptedException {
-        return new EngineApi(address.label(), context.connect(address.as("host")));
+        return new EngineApi(address.label(), context.connect(address.host()));
     }
 
     /** Returns a client that can modify the engine over an existing connection. */
@@ -35,6 +35,6 @@ public final class HostEngines {
     /** Returns a client that can modify the engine, reusing the API version that {@code reader} has negotiated. */
     static EngineApi api(ApplyContext context, Address address, EngineReader reader)
             throws RemoteException, InterruptedException {
-        return new EngineApi(address.label(), context.connect(address.as("host")), reader);
+        return new EngineApi(address.label(), context.connect(address.host()), reader);
     }
 }

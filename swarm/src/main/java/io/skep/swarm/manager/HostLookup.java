@@ -3,6 +3,7 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,8 @@ public final class HostLookup {
      * @throws UserError if several hosts match
      */
     public static Optional<Address> find(ReadContext context, String name) {
-        return find(context.outputs("host").keySet(), name)
-                .or(() -> context.findByOutput("host", "name", name).stream()
+        return find(context.outputs(Kinds.HOST).keySet(), name)
+                .or(() -> context.findByOutput(Kinds.HOST, "name", name).stream()
                         .filter(host -> !host.isDeposed())
                         .findFirst());
     }

@@ -3,6 +3,7 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.NameSuggester;
 import java.util.Collection;
 import java.util.List;
@@ -20,8 +21,9 @@ public final class HostSelection {
      * @throws UserError if a host is not in the state; the message suggests one that is, or lists them
      */
     public static SortedSet<Address> resolve(ReadContext context, Collection<String> names) {
-        List<String> available =
-                context.outputs("host").keySet().stream().map(Address::label).toList();
+        List<String> available = context.outputs(Kinds.HOST).keySet().stream()
+                .map(Address::label)
+                .toList();
         SortedSet<Address> hosts = new TreeSet<>();
         for (String name : names) {
             hosts.add(HostLookup.find(context, name)

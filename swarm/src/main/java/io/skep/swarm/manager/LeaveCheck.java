@@ -38,7 +38,7 @@ public final class LeaveCheck {
     }
 
     private static boolean isExpectedToRespond(ApplyContext context, Address host) {
-        boolean engineStopped = context.observed(host.as("engine")) instanceof Observed.Present engine
+        boolean engineStopped = context.observed(host.engine()) instanceof Observed.Present engine
                 && !Values.boolOf(engine.values(), "running").orElse(true);
         return context.observed(host) instanceof Observed.Present
                 && !context.observed(host).isStopped()

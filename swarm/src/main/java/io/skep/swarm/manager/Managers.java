@@ -5,6 +5,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -330,14 +331,14 @@ public final class Managers {
         return demoted.isManager()
                 ? List.of()
                 : demoted.managers().stream()
-                        .flatMap(address -> context.findByOutput("node", "address", address).stream())
-                        .map(node -> node.as("host"))
+                        .flatMap(address -> context.findByOutput(Kinds.NODE, "address", address).stream())
+                        .map(node -> node.host())
                         .toList();
     }
 
     private static NavigableSet<Address> storedManagers(ReadContext context) {
         TreeSet<Address> hosts = new TreeSet<>();
-        context.findByOutput("node", "role", "manager").forEach(node -> hosts.add(node.as("host")));
+        context.findByOutput(Kinds.NODE, "role", "manager").forEach(node -> hosts.add(node.host()));
         return hosts;
     }
 
@@ -347,7 +348,7 @@ public final class Managers {
      */
     private static Optional<Address> restoredOn(ReadContext context) {
         return initializedOn(context)
-                .filter(host -> context.outputs(host.as("node")).entries().isEmpty())
+                .filter(host -> context.outputs(host.node()).entries().isEmpty())
                 .filter(host -> !context.outputs(host).entries().isEmpty());
     }
 

@@ -41,15 +41,14 @@ public record NodeIdentity(String clusterId, String nodeId, boolean isManager) {
         if (!membership.clusterId().isEmpty()) {
             return Optional.of(new NodeIdentity(membership.clusterId(), membership.nodeId(), true));
         }
-        return read(host, context.connectReadOnly(host.as("host")))
+        return read(host, context.connectReadOnly(host.host()))
                 .filter(identity -> membership.nodeId().isEmpty() || identity.nodeId.equals(membership.nodeId()));
     }
 
     /** Returns whether the machine behind a connection is the node that the state has for this host. */
     public static boolean isStoredNode(ReadContext context, Address host, ReadOnlyConnection machine)
             throws RemoteException, InterruptedException {
-        String storedId =
-                Values.textOf(context.outputs(host.as("node")), "node_id").orElse("");
+        String storedId = Values.textOf(context.outputs(host.node()), "node_id").orElse("");
         if (read(host, machine)
                 .filter(identity -> identity.nodeId.equals(storedId))
                 .isPresent()) {

@@ -3,6 +3,7 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -76,7 +77,7 @@ public final class StaleMember {
     }
 
     private static Optional<Address> findHost(ReadContext context, String address) {
-        return context.outputs("host").entrySet().stream()
+        return context.outputs(Kinds.HOST).entrySet().stream()
                 .filter(host ->
                         addresses(context, host.getKey(), host.getValue()).contains(address))
                 .map(Map.Entry::getKey)
@@ -87,6 +88,6 @@ public final class StaleMember {
         return Set.copyOf(List.of(
                 Values.textOf(outputs, "address").orElse(""),
                 Values.textOf(outputs, "private_address").orElse(""),
-                Values.textOf(context.outputs(host.as("node")), "address").orElse("")));
+                Values.textOf(context.outputs(host.node()), "address").orElse("")));
     }
 }

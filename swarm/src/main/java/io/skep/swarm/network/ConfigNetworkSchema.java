@@ -3,6 +3,7 @@ package io.skep.swarm.network;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -29,7 +30,7 @@ final class ConfigNetworkSchema {
     static final Schema SCHEMA = Schema.of(
                     optional(
                             HOSTS,
-                            new Type.ListOf(new Type.Reference("host"), false),
+                            new Type.ListOf(new Type.Reference(Kinds.HOST), false),
                             "The hosts on which to create this network. Default: every node."),
                     optional(
                                     NAME,

@@ -63,7 +63,7 @@ public final class ConfigNetworkType implements ResourceType {
         List<Address> matchingHosts = new ArrayList<>();
         Optional<Entries> settings = Optional.empty();
         for (Address host : hosts) {
-            if (!(context.observed(host.as("engine")) instanceof Observed.Present)) {
+            if (!(context.observed(host.engine()) instanceof Observed.Present)) {
                 continue;
             }
             try {
@@ -93,7 +93,7 @@ public final class ConfigNetworkType implements ResourceType {
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS)
-                || (ConfigNetworks.hosts(resource.spec()).contains(dependency.as("host"))
+                || (ConfigNetworks.hosts(resource.spec()).contains(dependency.host())
                         && List.of("host", "engine").contains(dependency.kind())));
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -103,7 +104,7 @@ public final class ConfigNetworks {
             resources.put(configNetwork.address(), withResolvedHosts(configNetwork, resources));
         }
         resources.replaceAll((address, resource) ->
-                address.kind().equals("network") ? withConfigDependencies(resource, configNetworks) : resource);
+                address.is(Kinds.NETWORK) ? withConfigDependencies(resource, configNetworks) : resource);
     }
 
     private static Resource withConfigDependencies(Resource network, List<Resource> configNetworks) {
@@ -121,11 +122,11 @@ public final class ConfigNetworks {
         List<Address> hosts = new ArrayList<>(hosts(resource.spec()));
         if (resource.spec().get(ConfigNetworkSchema.HOSTS) instanceof Value.Nothing) {
             resources.keySet().stream()
-                    .filter(address -> address.kind().equals("node"))
-                    .forEach(node -> hosts.add(node.as("host")));
+                    .filter(address -> address.is(Kinds.NODE))
+                    .forEach(node -> hosts.add(node.host()));
         }
         TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
-        hosts.forEach(host -> dependencies.add(host.as("engine")));
+        hosts.forEach(host -> dependencies.add(host.engine()));
         dependencies.retainAll(resources.keySet());
         return withDependencies(
                 resource.withSpec(resource.spec().with(ConfigNetworkSchema.HOSTS, toHostsValue(hosts))), dependencies);

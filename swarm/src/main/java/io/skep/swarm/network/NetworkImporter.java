@@ -4,6 +4,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -50,7 +51,7 @@ public final class NetworkImporter {
      * @param cluster the swarm's document, which has its address pools
      */
     public static AdoptedResource toResource(ObjectNode network, JsonNode cluster) {
-        Address address = Address.of("network", Networks.name(network));
+        Address address = Address.of(Kinds.NETWORK, Networks.name(network));
         Entries observed = NetworkDocument.observedValues(network);
         Entries body = NON_DEFAULT_VALUES.filter(NetworkSchema.SCHEMA, observed);
         if (defaultGateway(body).equals(Values.textOf(body, "gateway"))) {

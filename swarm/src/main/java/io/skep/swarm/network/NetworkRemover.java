@@ -3,6 +3,7 @@ package io.skep.swarm.network;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
@@ -123,7 +124,7 @@ final class NetworkRemover {
      * there.
      */
     static void awaitRemovalOnNodes(ApplyContext context, String name, String id) throws InterruptedException {
-        for (Address node : context.outputs("node").keySet()) {
+        for (Address node : context.outputs(Kinds.NODE).keySet()) {
             awaitRemovalOnNode(context, node, name, id);
         }
     }

@@ -33,7 +33,7 @@ public record RemoveConfigNetwork(Address address, String host, String name) imp
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (!(context.observed(target().as("engine")) instanceof Observed.Present)) {
+        if (!(context.observed(target().engine()) instanceof Observed.Present)) {
             return Entries.NONE;
         }
         EngineApi engine = HostEngines.api(context, target());

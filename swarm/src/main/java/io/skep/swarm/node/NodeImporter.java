@@ -47,7 +47,7 @@ public final class NodeImporter {
                 .entries();
         String name = node.path("Spec").path("Name").asString("");
         return new AdoptedResource(
-                host.as("node"),
+                host.node(),
                 NodeType.BLOCK_SCHEMA,
                 new NonDefaultValues(Map.of()).filter(NodeType.BLOCK_SCHEMA, observed),
                 id(node),

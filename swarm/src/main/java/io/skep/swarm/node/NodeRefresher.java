@@ -151,7 +151,7 @@ final class NodeRefresher {
                 || (localView instanceof LocalView.Reported(Membership membership) && membership.isInactive());
         return inNoSwarm
                 && Values.textOf(context.outputs(Cluster.ADDRESS), Cluster.FIRST_MANAGER)
-                        .map(host -> Address.parse(host).as("node"))
+                        .map(host -> Address.parse(host).node())
                         .filter(restored -> !restored.equals(node))
                         .flatMap(restored -> NodeDocument.storedId(context, restored))
                         .equals(Optional.of(id));
@@ -170,7 +170,7 @@ final class NodeRefresher {
     private static boolean hasMoved(ReadContext context, RefreshTarget target, LocalView localView)
             throws RemoteException, InterruptedException {
         return localView instanceof LocalView.Reported(Membership membership)
-                && MovedAddress.hasMoved(context, target.address().as("host"), membership, target.spec());
+                && MovedAddress.hasMoved(context, target.address().host(), membership, target.spec());
     }
 
     /** Refreshes a node whose ID is not in the state. An interrupted join is detected from the host's own view. */
@@ -260,8 +260,8 @@ final class NodeRefresher {
     }
 
     private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {
-        Observed host = context.observed(node.as("host"));
-        Observed engine = context.observed(node.as("engine"));
+        Observed host = context.observed(node.host());
+        Observed engine = context.observed(node.engine());
         if (host instanceof Observed.Absent || engine instanceof Observed.Absent) {
             return new LocalView.NoEngine();
         }

@@ -128,12 +128,12 @@ public final class NodeType implements ResourceType {
      * @param location the block's source location, such as {@code main.hcl:12:3}
      */
     public static Resource resource(Address host, Entries body, String location) {
-        TreeSet<Address> dependencies = new TreeSet<>(List.of(host, host.as("engine"), Cluster.ADDRESS));
+        TreeSet<Address> dependencies = new TreeSet<>(List.of(host, host.engine(), Cluster.ADDRESS));
         Entries spec = body.with(NodeDocument.JOINED, Values.bool(true));
         if (Values.boolOf(body, NodeDocument.EXCLUSIVE).orElse(false)) {
             spec = spec.with(NodeDocument.OTHER_LABELS, Values.texts(List.of()));
         }
-        return new Resource(host.as("node"), spec, dependencies, location);
+        return new Resource(host.node(), spec, dependencies, location);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -47,14 +48,11 @@ public final class OnlyManagerAddress {
             ReadContext context, RefreshTarget target, EngineReader manager, Membership membership, Entries values)
             throws RemoteException, InterruptedException {
         boolean lost = MovedAddress.hasLostAddress(
-                context,
-                target.address().as("host"),
-                membership,
-                target.desired().orElse(target.spec()));
+                context, target.address().host(), membership, target.desired().orElse(target.spec()));
         if (!lost && !isStale(values)) {
             return values;
         }
-        Set<String> stored = context.outputs("node").values().stream()
+        Set<String> stored = context.outputs(Kinds.NODE).values().stream()
                 .flatMap(outputs -> NodeDocument.id(outputs).stream())
                 .collect(Collectors.toSet());
         List<Boolean> workersReady = manager.list(ApiPath.to("/nodes")).stream()
@@ -120,7 +118,7 @@ public final class OnlyManagerAddress {
     /** Returns the manager whose address in the Raft log is not that of its host, after a move or a restore. */
     static Optional<Address> staleManager(PlanContext context) {
         return Cluster.principalManager(context)
-                .map(host -> host.as("node"))
+                .map(host -> host.node())
                 .filter(node -> context.observed(node) instanceof Observed.Present(Entries values, Entries _)
                         && isStale(values));
     }

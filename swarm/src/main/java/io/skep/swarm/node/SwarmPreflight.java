@@ -9,6 +9,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -69,7 +70,7 @@ public final class SwarmPreflight {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, Address> advertised = new HashMap<>();
         for (JoinNode join : steps(JoinNode.class)) {
-            Address host = join.address().as("host");
+            Address host = join.address().host();
             Entries configured = NodeAddresses.addressAttributes(join.spec());
             boolean hasConfiguredAddress = configured.entries().keySet().stream()
                     .anyMatch(key -> Values.textOf(configured, key).isPresent());
@@ -129,8 +130,8 @@ public final class SwarmPreflight {
      * bring the managers back, and an election ends on its own.
      */
     private List<Diagnostic> checkUnavailableManagers(Managers.SearchResult.Unavailable unavailable) {
-        List<Address> managers = context.findByOutput("node", "role", NodeDocument.MANAGER).stream()
-                .map(node -> node.as("host"))
+        List<Address> managers = context.findByOutput(Kinds.NODE, "role", NodeDocument.MANAGER).stream()
+                .map(node -> node.host())
                 .toList();
         List<Address> stopped = managers.stream()
                 .filter(host -> context.observed(host).isStopped())
@@ -175,7 +176,7 @@ public final class SwarmPreflight {
     private List<Diagnostic> checkLostTasks(EngineReader manager, Collection<Address> drained)
             throws RemoteException, InterruptedException {
         // The only node of a swarm is never drained.
-        if (context.outputs("node").size() == 1) {
+        if (context.outputs(Kinds.NODE).size() == 1) {
             return List.of();
         }
         Set<String> removed = steps(RemoveService.class).stream()

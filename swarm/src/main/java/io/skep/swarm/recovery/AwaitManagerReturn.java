@@ -16,7 +16,7 @@ public record AwaitManagerReturn(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
@@ -55,7 +56,7 @@ public record BackupSource(
         Map.Entry<Address, ObjectNode> selected = candidates.entrySet().stream()
                 .filter(candidate -> requestedHost.isEmpty()
                         || requestedAddress
-                                .filter(candidate.getKey().as("host")::equals)
+                                .filter(candidate.getKey().host()::equals)
                                 .isPresent())
                 .filter(candidate ->
                         requestedHost.isPresent() || managers.size() == 1 || !isLeader(candidate.getValue()))
@@ -139,7 +140,7 @@ public record BackupSource(
      */
     public int download(ReadContext context, Path file, StateEncryption encryption)
             throws RemoteException, InterruptedException {
-        byte[] archive = context.connectReadOnly(address.as("host"))
+        byte[] archive = context.connectReadOnly(address.host())
                 .download(RecoveryOperations.backupArchivePath(dataRoot))
                 .orElseThrow(
                         () -> new RemoteException(address.label() + ": the backup archive no longer exists", true));
@@ -161,7 +162,7 @@ public record BackupSource(
 
     private static Map<Address, ObjectNode> reachableManagers(ReadContext context, List<ObjectNode> managers) {
         Map<Address, ObjectNode> candidates = new TreeMap<>();
-        context.outputs("node")
+        context.outputs(Kinds.NODE)
                 .forEach((address, outputs) -> managers.stream()
                         .filter(managerNode -> Values.textOf(outputs, "node_id")
                                 .filter(id -> id.equals(managerNode.path("ID").asString("")))

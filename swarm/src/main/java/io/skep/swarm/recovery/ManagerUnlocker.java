@@ -4,6 +4,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.HostEngines;
@@ -38,14 +39,14 @@ public final class ManagerUnlocker {
      */
     public static List<Outcome> unlockAll(HostAccess hostAccess, Function<Address, String> keyProvider)
             throws InterruptedException {
-        List<Address> managers = List.copyOf(hostAccess.readContext().findByOutput("node", "role", "manager"));
+        List<Address> managers = List.copyOf(hostAccess.readContext().findByOutput(Kinds.NODE, "role", "manager"));
         return FanOut.map(managers, manager -> unlock(hostAccess, manager, keyProvider));
     }
 
     private static Outcome unlock(HostAccess hostAccess, Address manager, Function<Address, String> keyProvider)
             throws InterruptedException {
         try {
-            EngineApi engine = HostEngines.api(hostAccess.connect(manager.as("host")), manager);
+            EngineApi engine = HostEngines.api(hostAccess.connect(manager.host()), manager);
             if (!Membership.of(engine).isLocked()) {
                 return new Outcome.NotLocked();
             }

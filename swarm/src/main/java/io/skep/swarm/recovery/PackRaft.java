@@ -37,7 +37,7 @@ public record PackRaft(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

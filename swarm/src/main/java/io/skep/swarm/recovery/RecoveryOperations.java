@@ -4,6 +4,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
@@ -25,10 +26,10 @@ public final class RecoveryOperations {
      * on it, and remove the other managers from the node list.
      */
     public static List<Step> recoverySteps(State state, Address host, String timestamp) {
-        String nodeId = storedNodeId(state, host.as("node"));
+        String nodeId = storedNodeId(state, host.node());
         List<Step> steps = new ArrayList<>(List.of(
                 new CopyRaft(Cluster.ADDRESS, host, timestamp),
-                forceNewCluster(state, host, nodeId, storedSpec(state, host.as("node")))));
+                forceNewCluster(state, host, nodeId, storedSpec(state, host.node()))));
         steps.addAll(expulsions(state, host, nodeId));
         steps.add(new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.MANAGERS));
         return steps;
@@ -62,18 +63,17 @@ public final class RecoveryOperations {
         List<Step> steps = new ArrayList<>(List.of(
                 new UnpackRaft(Cluster.ADDRESS, host, metadata.sha256(), timestamp),
                 forceNewCluster(state, host, metadata.nodeId(), nodeSpec),
-                new ResetRestoredNode(host.as("node"), nodeSpec)));
+                new ResetRestoredNode(host.node(), nodeSpec)));
         steps.addAll(expulsions(state, host, metadata.nodeId()));
         steps.add(new RemoveLostNodes(Cluster.ADDRESS, host, RemoveLostNodes.ALL));
-        steps.add(new IdentifyNode(host.as("node")));
+        steps.add(new IdentifyNode(host.node()));
         steps.add(new FinishRestore(Cluster.ADDRESS, host, metadata.sha256()));
         return steps;
     }
 
     private static List<ExpelNode> expulsions(State state, Address survivor, String survivorId) {
         return state.resources().values().stream()
-                .filter(node ->
-                        node.address().kind().equals("node") && !node.address().equals(survivor.as("node")))
+                .filter(node -> node.address().is(Kinds.NODE) && !node.address().equals(survivor.node()))
                 .filter(node -> Values.textOf(node.outputs(), "role").equals(Optional.of(NodeDocument.MANAGER))
                         || storedNodeId(state, node.address()).equals(survivorId))
                 .map(node -> new ExpelNode(node.address(), survivorId))

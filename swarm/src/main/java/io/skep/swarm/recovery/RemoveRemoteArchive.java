@@ -18,7 +18,7 @@ public record RemoveRemoteArchive(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -28,7 +28,7 @@ public record ResetRestoredNode(Address address, Entries spec) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

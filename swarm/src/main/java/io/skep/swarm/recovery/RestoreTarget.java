@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.ForeignSwarm;
@@ -32,7 +33,7 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
             throws RemoteException, InterruptedException {
         Address host = HostLookup.find(context, name)
                 .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: "
-                        + context.outputs("host").keySet().stream()
+                        + context.outputs(Kinds.HOST).keySet().stream()
                                 .map(Address::label)
                                 .toList() + ". To create only a host and its engine, run `skep apply -target='"
                         + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name)

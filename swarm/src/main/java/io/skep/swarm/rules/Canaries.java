@@ -11,7 +11,7 @@ import java.util.List;
 record Canaries(List<String> names) {
 
     static boolean matches(Address node, String name) {
-        return node.label().equals(name) || node.as("host").toString().equals(name);
+        return node.label().equals(name) || node.host().toString().equals(name);
     }
 
     /** Returns an error for each name that matches no node of the swarm, or more than one. */
@@ -23,7 +23,7 @@ record Canaries(List<String> names) {
         for (String name : names) {
             List<String> hosts = context.desiredAddresses("node").stream()
                     .filter(node -> matches(node, name))
-                    .map(node -> node.as("host").toString())
+                    .map(node -> node.host().toString())
                     .toList();
             if (hosts.isEmpty()) {
                 errors.add(Diagnostic.error(

@@ -66,7 +66,7 @@ record Disruptions(
         // A joining node may restore capacity that a failed replacement removed, so it counts as a recovery. A
         // brand-new host counts only if the plan also replaces or removes nodes.
         for (Address node : joining) {
-            if (hasReplacement || !disruptions.removals.isEmpty() || wasCreationStarted(context, node.as("host"))) {
+            if (hasReplacement || !disruptions.removals.isEmpty() || wasCreationStarted(context, node.host())) {
                 disruptions.recoveries.add(rangeOf(graph.steps(node)));
             }
         }
@@ -99,7 +99,7 @@ record Disruptions(
     private static boolean isInService(PlanContext context, Address node) {
         return context.observed(node) instanceof Observed.Present present
                 && Values.boolOf(present.values(), "joined").orElse(true)
-                && !(context.change(node.as("host")) instanceof Change.Create);
+                && !(context.change(node.host()) instanceof Change.Create);
     }
 
     /** Returns whether an interrupted run drained the node, so that replacing it takes nothing more out of service. */

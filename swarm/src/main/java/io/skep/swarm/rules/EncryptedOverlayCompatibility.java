@@ -31,7 +31,7 @@ public final class EncryptedOverlayCompatibility implements OrderRule {
                 .map(Address::toString)
                 .toList();
         Optional<String> crossingNode = context.desiredAddresses("node").stream()
-                .filter(node -> context.change(node.as("engine"))
+                .filter(node -> context.change(node.engine())
                                 instanceof Change.Update(var _, Entries before, Entries after, var _)
                         && majorVersion(before) > 0
                         && majorVersion(after) > 0

@@ -39,13 +39,13 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         List<Node> removals = new ArrayList<>(managers);
         removals.addAll(agents);
         for (Node removal : removals) {
-            Address host = removal.step().address().as("host");
-            graph.steps(host.as("engine")).forEach(later -> Ordering.order(graph, removal, later));
+            Address host = removal.step().address().host();
+            graph.steps(host.engine()).forEach(later -> Ordering.order(graph, removal, later));
             for (Node later : graph.steps()) {
                 boolean entersSwarmMode =
                         (later.step() instanceof InitSwarm init && init.host().equals(host))
                                 || (later.step() instanceof JoinNode join
-                                        && join.address().as("host").equals(host));
+                                        && join.address().host().equals(host));
                 if (entersSwarmMode) {
                     Ordering.order(graph, removal, later);
                 }
@@ -63,7 +63,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
             boolean tls = context.spec(legacy)
                     .flatMap(spec -> Values.boolOf(spec, "tls"))
                     .orElse(true);
-            boolean engineHasTls = context.spec(legacy.as("engine"))
+            boolean engineHasTls = context.spec(legacy.engine())
                     .filter(spec -> spec.get("tls") instanceof Entries)
                     .isPresent();
             if (tls && !engineHasTls && context.change(legacy) instanceof Change.Create) {
@@ -72,7 +72,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
                                 legacy
                                         + context.location(legacy)
                                                 .map(location -> " (" + location + ")")
-                                                .orElse("") + " joins a legacy swarm, but " + legacy.as("engine")
+                                                .orElse("") + " joins a legacy swarm, but " + legacy.engine()
                                         + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
                         .withHint(
                                 "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep.")
@@ -91,7 +91,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     private static List<Diagnostic> checkClusterStores(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (Address node : context.desiredAddresses("node")) {
-            Address engine = node.as("engine");
+            Address engine = node.engine();
             Entries options = context.spec(engine)
                     .map(spec -> Values.entriesOf(spec, "options"))
                     .orElse(Entries.NONE);

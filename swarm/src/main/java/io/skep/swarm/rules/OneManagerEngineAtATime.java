@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
@@ -36,7 +37,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<StepRange> engines = graph.steps().stream()
-                .map(step -> step.step().address().as("node"))
+                .map(step -> step.step().address().node())
                 .distinct()
                 .filter(node -> isManager(context, node))
                 .sorted()
@@ -131,7 +132,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 engines.stream().map(OneManagerEngineAtATime::nodeOf).toList();
         String hosts = nodes.stream()
                 .filter(node -> Ordering.hasUnmonitoredOutage(graph, context, node))
-                .map(node -> node.as("host"))
+                .map(node -> node.host())
                 .filter(host -> Ordering.reboots(graph, context, host))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));
@@ -176,7 +177,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
      */
     private static StepRange outageRange(StepGraph graph, List<Node> engineSteps) {
         List<Node> nodeSteps =
-                graph.steps(engineSteps.getFirst().step().address().as("node"));
+                graph.steps(engineSteps.getFirst().step().address().node());
         Node first = nodeSteps.stream()
                 .filter(step -> step.step() instanceof SnapshotServices || step.step() instanceof CheckUnlockKey)
                 .findFirst()
@@ -193,11 +194,11 @@ public final class OneManagerEngineAtATime implements OrderRule {
      * last and the others elect a leader only once.
      */
     private static boolean isInitialManager(PlanContext context, StepRange engine) {
-        return Cluster.initializedOn(context).equals(Optional.of(nodeOf(engine).as("host")));
+        return Cluster.initializedOn(context).equals(Optional.of(nodeOf(engine).host()));
     }
 
     private static Address nodeOf(StepRange engine) {
-        return engine.first().step().address().as("node");
+        return engine.first().step().address().node();
     }
 
     private static boolean isNeededForQuorum(PlannedQuorum quorum, Address node) {
@@ -241,8 +242,8 @@ public final class OneManagerEngineAtATime implements OrderRule {
 
     private static boolean mayDisruptManager(StepGraph graph, PlanContext context, Address resource) {
         // A manager whose node is replaced has already been demoted when its engine changes.
-        return !(context.change(resource.as("node")) instanceof Change.Replace)
-                && (resource.kind().equals("host")
+        return !(context.change(resource.node()) instanceof Change.Replace)
+                && (resource.is(Kinds.HOST)
                         ? Ordering.reboots(graph, context, resource)
                         : EngineOutage.mayRestart(context.change(resource)));
     }

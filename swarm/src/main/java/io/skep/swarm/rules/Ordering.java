@@ -149,7 +149,7 @@ final class Ordering {
      * the node or was created without a refresh.
      */
     static boolean hasUnmonitoredOutage(StepGraph graph, PlanContext context, Address node) {
-        boolean hasOutage = EngineOutage.isPlanned(context, node) || reboots(graph, context, node.as("host"));
+        boolean hasOutage = EngineOutage.isPlanned(context, node) || reboots(graph, context, node.host());
         boolean remainsInSwarm =
                 context.change(node) instanceof Change.NoOp || context.change(node) instanceof Change.Update;
         return hasOutage

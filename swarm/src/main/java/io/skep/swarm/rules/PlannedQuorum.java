@@ -35,7 +35,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
 
     /** Returns whether a node was observed to be reachable, unlocked and still the member that the swarm knows. */
     static boolean isReachable(PlanContext context, Address node) {
-        return context.observed(node.as("host")) instanceof Observed.Present
+        return context.observed(node.host()) instanceof Observed.Present
                 && context.observed(node) instanceof Observed.Present observed
                 && !Values.boolOf(observed.values(), "joined").equals(Optional.of(false))
                 && !Values.boolOf(observed.values(), "locked").equals(Optional.of(true));

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -27,7 +28,7 @@ public final class ProtectIngress implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Node> ingressSteps = graph.steps().stream()
-                .filter(node -> node.step().address().kind().equals("network"))
+                .filter(node -> node.step().address().is(Kinds.NETWORK))
                 .filter(node ->
                         createsOrDestroysIngress(context.change(node.step().address())))
                 .toList();

@@ -9,6 +9,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.LeaveDeposedNetwork;
@@ -74,8 +75,8 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
             List<Node> hostDeletions = new ArrayList<>();
             for (Node other : graph.steps()) {
                 Step step = other.step();
-                boolean isHostOrEngine = step.address().kind().equals("host")
-                        || step.address().kind().equals("engine");
+                boolean isHostOrEngine =
+                        step.address().is(Kinds.HOST) || step.address().is(Kinds.ENGINE);
                 if (removesFromSwarm(step)) {
                     Ordering.order(graph, other, dissolve);
                 } else if (isHostOrEngine && context.change(step.address()) instanceof Change.Delete) {

@@ -56,9 +56,9 @@ public final class RequireManagerUnlock implements OrderRule {
     }
 
     private static boolean restarts(StepGraph graph, PlanContext context, Address node) {
-        return (EngineOutage.updatesRunningEngine(context.change(node.as("engine")))
+        return (EngineOutage.updatesRunningEngine(context.change(node.engine()))
                         && EngineOutage.isPlanned(context, node))
-                || Ordering.reboots(graph, context, node.as("host"));
+                || Ordering.reboots(graph, context, node.host());
     }
 
     private static boolean mayBeManager(PlanContext context, Address node) {
@@ -66,7 +66,7 @@ public final class RequireManagerUnlock implements OrderRule {
             case Observed.Present(Entries values, Entries _) -> isManager(values);
             case Observed.Unreachable _ ->
                 context.spec(node).filter(RequireManagerUnlock::isManager).isPresent()
-                        || Cluster.initializedOn(context).equals(Optional.of(node.as("host")));
+                        || Cluster.initializedOn(context).equals(Optional.of(node.host()));
             case Observed.Absent _, Observed.Foreign _ -> false;
         };
     }

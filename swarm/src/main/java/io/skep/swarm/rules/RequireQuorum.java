@@ -34,8 +34,8 @@ public final class RequireQuorum implements OrderRule {
                         .isPresent())
                 .toList();
         List<Address> lost = managers.stream()
-                .filter(node -> context.observed(node.as("host")) instanceof Observed.Absent
-                        || context.change(node.as("host")) instanceof Change.Replace)
+                .filter(node -> context.observed(node.host()) instanceof Observed.Absent
+                        || context.change(node.host()) instanceof Change.Replace)
                 .toList();
         int remaining = managers.size() - lost.size();
         if (remaining == 0 || remaining > managers.size() / 2) {

@@ -38,9 +38,8 @@ public final class SettingsAfterNodes implements OrderRule {
         // Wait for reboots even if the plan excludes the node, because a manager must not go down while autolock is
         // being enabled.
         context.desiredAddresses("node").stream()
-                .filter(node -> !returning.contains(node) && Ordering.reboots(graph, context, node.as("host")))
-                .forEach(node ->
-                        Ordering.order(graph, graph.steps(node.as("host")).getLast(), update));
+                .filter(node -> !returning.contains(node) && Ordering.reboots(graph, context, node.host()))
+                .forEach(node -> Ordering.order(graph, graph.steps(node.host()).getLast(), update));
         Set<Address> managers = Ordering.addedManagers(graph);
         Ordering.additions(graph, managers::contains).stream()
                 .filter(addition -> graph.comesAfter(update, addition.first()))

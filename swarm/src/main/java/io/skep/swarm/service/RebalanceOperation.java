@@ -7,6 +7,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
@@ -105,7 +106,7 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
     private static List<Address> selectServices(
             ReadContext context, State state, List<ObjectNode> services, Collection<String> requested) {
         List<Address> managed = state.resources().keySet().stream()
-                .filter(address -> address.kind().equals("service"))
+                .filter(address -> address.is(Kinds.SERVICE))
                 .filter(address -> services.stream()
                         .anyMatch(candidate -> hasName(candidate, ObjectNames.dockerName(address))
                                 && ServiceType.isManaged(context, candidate)))

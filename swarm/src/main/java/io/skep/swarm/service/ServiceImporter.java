@@ -3,6 +3,7 @@ package io.skep.swarm.service;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -55,7 +56,7 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
     /** Converts one service. */
     public AdoptedResource convert(ObjectNode service) {
         Address address =
-                Address.of("service", service.path("Spec").path("Name").asString(""));
+                Address.of(Kinds.SERVICE, service.path("Spec").path("Name").asString(""));
         Entries observed = keepUntaggedDigest(service, observe(service, COMPOSE_SPELLING));
         Entries body = NON_DEFAULTS.filter(ServiceSchema.SCHEMA, observed).with("wait", Value.NOTHING);
         Map<String, String> networkIds = new TreeMap<>();

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -67,7 +68,7 @@ public final class StackBlock implements BlockType {
                     "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes."),
             Attribute.optional(
                     "build_host",
-                    new Type.Reference("host"),
+                    new Type.Reference(Kinds.HOST),
                     "The host whose engine builds the images. Default: the local engine."),
             Attribute.optional(
                     "build_preload",

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
@@ -69,9 +70,9 @@ public final class SwarmStatusReader {
     private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes, boolean queryHosts)
             throws InterruptedException {
         Map<String, Address> hosts = new TreeMap<>();
-        context.outputs("node")
+        context.outputs(Kinds.NODE)
                 .forEach((address, outputs) ->
-                        Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.as("host"))));
+                        Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.host())));
         List<NodeStatus> statuses = new ArrayList<>(FanOut.map(nodes, node -> {
             String id = node.path("ID").asString("");
             Optional<Address> host = Optional.ofNullable(hosts.get(id));

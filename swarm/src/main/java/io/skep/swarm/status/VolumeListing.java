@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
 import java.util.List;
@@ -31,8 +32,8 @@ public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
 
     /** Lists the volumes of the hosts. A host whose engine is not up is not queried, because that would start it. */
     public static VolumeListing read(ReadContext context, Predicate<Address> isEngineUp) throws InterruptedException {
-        List<Address> hosts = context.outputs("engine").keySet().stream()
-                .map(engine -> engine.as("host"))
+        List<Address> hosts = context.outputs(Kinds.ENGINE).keySet().stream()
+                .map(engine -> engine.host())
                 .toList();
         List<VolumeListing> listings =
                 FanOut.map(hosts, host -> isEngineUp.test(host) ? read(context, host) : unread(host));

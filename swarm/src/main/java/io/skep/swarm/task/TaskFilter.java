@@ -3,6 +3,7 @@ package io.skep.swarm.task;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostLookup;
 import java.util.Collection;
@@ -27,7 +28,7 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
     public static TaskFilter parse(TaskListing listing, ReadContext context, Collection<String> args) {
         SortedSet<String> services = new TreeSet<>();
         SortedSet<Address> hosts = new TreeSet<>();
-        Collection<Address> knownHosts = context.outputs("host").keySet();
+        Collection<Address> knownHosts = context.outputs(Kinds.HOST).keySet();
         for (String arg : args) {
             Optional<String> service = findService(listing.services(), arg);
             if (service.isPresent()) {

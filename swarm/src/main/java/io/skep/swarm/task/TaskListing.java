@@ -3,6 +3,7 @@ package io.skep.swarm.task;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
@@ -74,9 +75,9 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     /** Returns the hosts that skep joined to the swarm, by node ID. */
     private static Map<String, Address> hostsByNodeId(ReadContext context) {
         Map<String, Address> hosts = new TreeMap<>();
-        context.outputs("node")
+        context.outputs(Kinds.NODE)
                 .forEach((address, outputs) ->
-                        Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.as("host"))));
+                        Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.host())));
         return hosts;
     }
 

@@ -10,6 +10,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
 import io.skep.swarm.manager.HostEngines;
@@ -79,7 +80,7 @@ public final class ExecCommand implements Callable<Integer> {
 
     private SortedSet<Address> selectHosts(HostAccess access) {
         SortedSet<Address> allHosts =
-                new TreeSet<>(access.readContext().outputs("host").keySet());
+                new TreeSet<>(access.readContext().outputs(Kinds.HOST).keySet());
         if (all) {
             return allHosts;
         }

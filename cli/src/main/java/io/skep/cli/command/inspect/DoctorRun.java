@@ -66,12 +66,12 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
                 HostInspection inspection = HostInspector.inspect(
                         connection, session.skep().context().clock()::now);
                 inspections.put(name, inspection);
-                if (topology.resources().containsKey(host.as("node"))) {
+                if (topology.resources().containsKey(host.node())) {
                     nodes.put(name, inspection);
                 }
                 findings.addAll(checks.of(name, inspection));
-                if (topology.resources().containsKey(host.as("engine"))) {
-                    boolean isSwarmMember = topology.resources().containsKey(host.as("node"));
+                if (topology.resources().containsKey(host.engine())) {
+                    boolean isSwarmMember = topology.resources().containsKey(host.node());
                     EnginePreflight.checkCurrentSettings(name, connection, isSwarmMember)
                             .forEach(problem -> findings.add(Finding.of(problem)));
                 }

@@ -36,7 +36,7 @@ final class HostAudits {
         List<Callable<HostResult>> tasks = new ArrayList<>();
         for (Address host : hosts.hosts()) {
             if (!(hosts.observed().get(host) instanceof Observed.Absent)) {
-                Entries engineSpec = Optional.ofNullable(topology.resources().get(host.as("engine")))
+                Entries engineSpec = Optional.ofNullable(topology.resources().get(host.engine()))
                         .map(Resource::spec)
                         .orElse(Entries.NONE);
                 tasks.add(() -> auditHost(hosts.context(), host, engineSpec));

@@ -3,6 +3,7 @@ package io.skep.cli.command.operate;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.manager.HostSelection;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ final class PowerOptions {
         if (all == !hostNames.isEmpty()) {
             throw new UserError("Specify either host names or -all.");
         }
-        return all ? new TreeSet<>(context.outputs("host").keySet()) : HostSelection.resolve(context, hostNames);
+        return all ? new TreeSet<>(context.outputs(Kinds.HOST).keySet()) : HostSelection.resolve(context, hostNames);
     }
 
     /** Returns the host selection as command-line arguments, for suggesting a command. */

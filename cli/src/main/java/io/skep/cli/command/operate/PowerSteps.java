@@ -10,6 +10,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.swarm.manager.Cluster;
@@ -50,7 +51,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
                 members.isEmpty() ? Optional.empty() : Optional.of(ShutdownPlan.of(context, members, false));
         List<Step> steps = new ArrayList<>();
         for (Address host : hosts) {
-            shutdown.ifPresent(plan -> steps.addAll(plan.stepsBefore(host.as("node"), surge())));
+            shutdown.ifPresent(plan -> steps.addAll(plan.stepsBefore(host.node(), surge())));
             steps.add(powerStep(host, offState));
         }
         return new PowerPlan(
@@ -64,9 +65,9 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
      * stopped host on the remaining ones.
      */
     PowerPlan stopAll(SortedSet<Address> hosts, Power offState) {
-        SortedSet<Address> managers = context.findByOutput("node", "role", "manager");
+        SortedSet<Address> managers = context.findByOutput(Kinds.NODE, "role", "manager");
         List<Step> steps = hosts.stream()
-                .sorted(Comparator.comparing((Address host) -> !managers.contains(host.as("node"))))
+                .sorted(Comparator.comparing((Address host) -> !managers.contains(host.node())))
                 .<Step>map(host -> powerStep(host, offState))
                 .toList();
         return new PowerPlan(steps, Optional.empty());
@@ -86,7 +87,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         }
         steps.addAll(sshWaits);
         for (Address host : hosts) {
-            Address node = host.as("node");
+            Address node = host.node();
             if (ManualDrain.drainedAt(context.outputs(node)).isPresent() && isConfiguredActive(node)) {
                 steps.addAll(ShutdownPlan.stepsAfter(node, true));
             }
@@ -99,7 +100,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
         List<Step> steps = new ArrayList<>();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address host : hosts) {
-            Address node = host.as("node");
+            Address node = host.node();
             if (isSwarmMember(host)) {
                 ShutdownPlan shutdown = ShutdownPlan.of(context, List.of(host), true);
                 if (shutdown.refusalReason().isPresent()) {
@@ -123,7 +124,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     private boolean isSwarmMember(Address host) {
-        return state.resource(host.as("node")).isPresent();
+        return state.resource(host.node()).isPresent();
     }
 
     private String surge() {

@@ -94,7 +94,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                                 RecoveryOperations.restoreArchivePath(destination.dataRoot()));
             }
             Entries nodeSpec = loaded.topology()
-                    .map(topology -> topology.resources().get(destination.host().as("node")))
+                    .map(topology -> topology.resources().get(destination.host().node()))
                     .map(Resource::spec)
                     .orElse(Entries.NONE);
             List<Step> steps = RecoveryOperations.restoreSteps(

@@ -114,7 +114,7 @@ final class AdoptWorkflow {
             TreeMap<Address, String> unmanaged = new TreeMap<>();
             for (Address host : live.hostBlocks().keySet()) {
                 String id = Values.textOf(context.outputs(host), "id").orElse("");
-                Stream.of(host, host.as("engine"))
+                Stream.of(host, host.engine())
                         .filter(address -> state.resource(address).isEmpty())
                         .forEach(address -> unmanaged.put(address, id));
             }

@@ -12,6 +12,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.nio.file.Path;
 
 /** Calls the {@link Driver} of a machine in the store, and reads the machine's status through it. */
@@ -53,7 +54,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
                 context.out().flush();
             }
         });
-        HostTag tag = new HostTag(owner, Address.of("host", MachineTopology.HOST_NAME), machine.name());
+        HostTag tag = new HostTag(owner, Address.of(Kinds.HOST, MachineTopology.HOST_NAME), machine.name());
         return callOrFail("", () -> query.run(site, tag));
     }
 

@@ -8,6 +8,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
@@ -81,7 +82,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
                     .apply(
                             context.store().directory(machine.name()),
                             context.commandContext().clock())) {
-                Address host = Address.of("host", MachineTopology.HOST_NAME);
+                Address host = Address.of(Kinds.HOST, MachineTopology.HOST_NAME);
                 Entries outputs = ssh.with(new HostTrust.KnownHosts(file()))
                         .toOutputs()
                         .overlaidWith(Values.textEntries(Map.of("name", machine.name())));

@@ -13,6 +13,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.installer.script.InstallUrl;
 import io.skep.provision.facts.HostFacts;
@@ -37,7 +38,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
             .or(Command.mutating("reboot"));
     private static final String PERSIST_HOSTNAME_SCRIPT = """
             echo "$1" > /etc/hostname && { grep -qx "127.0.1.1 $1" /etc/hosts || printf '\\n127.0.1.1 %s\\n' "$1" >> /etc/hosts; }""";
-    private static final Address HOST = Address.of("host", MachineTopology.HOST_NAME);
+    private static final Address HOST = Address.of(Kinds.HOST, MachineTopology.HOST_NAME);
 
     /** Provisions the machine so that it matches its stored config. */
     public void apply() throws InterruptedException {

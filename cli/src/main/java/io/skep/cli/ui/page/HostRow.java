@@ -54,11 +54,11 @@ record HostRow(
                         .resource(address)
                         .flatMap(stored -> Values.textOf(stored.spec(), "driver"))
                         .orElse(""),
-                host.node().map(NodeStatus::role).orElseGet(() -> output(inputs, address.as("node"), "role")),
+                host.node().map(NodeStatus::role).orElseGet(() -> output(inputs, address.node(), "role")),
                 host.node()
                         .map(NodeStatus::engineVersion)
                         .filter(version -> !version.isEmpty())
-                        .orElseGet(() -> output(inputs, address.as("engine"), "version")),
+                        .orElseGet(() -> output(inputs, address.engine(), "version")),
                 host.condition().label(),
                 host.condition().severity().map(Tone::of).orElseGet(() -> switch (host.condition()) {
                     case CHANGING -> Tone.BUSY;

@@ -5,6 +5,7 @@ import io.skep.cli.health.Problem;
 import io.skep.cli.health.ServiceCondition;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.status.NodeStatus;
@@ -83,7 +84,7 @@ record ServiceRow(
     static List<ServiceRow> list(SwarmOverview swarm, ClusterHealth health, SortedMap<Address, Resource> topology) {
         Map<String, Entries> declared = new HashMap<>();
         topology.values().stream()
-                .filter(resource -> resource.address().kind().equals("service"))
+                .filter(resource -> resource.address().is(Kinds.SERVICE))
                 .forEach(resource -> declared.put(ObjectNames.dockerName(resource.address()), resource.spec()));
         Map<String, List<TaskRow>> tasks = swarm.tasks().stream()
                 .filter(task -> !task.isFinished() || task.hasFailed())

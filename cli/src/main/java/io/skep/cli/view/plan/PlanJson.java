@@ -62,7 +62,7 @@ public final class PlanJson {
                 .map(run -> JsonWriter.object()
                         .with("address", run.hook().toString())
                         .with("event", run.event())
-                        .with("host", run.address().as("host").toString())
+                        .with("host", run.address().host().toString())
                         .map())
                 .toList();
         document.withIf(!hooks.isEmpty(), "hooks", hooks);

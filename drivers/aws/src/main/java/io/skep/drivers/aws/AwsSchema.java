@@ -4,6 +4,7 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -173,7 +174,7 @@ final class AwsSchema {
 
     private static Schema jumpSchema() {
         return Schema.of(
-                optional("host", new Type.Reference("host"), "A host of the topology to use as the jump host."),
+                optional("host", new Type.Reference(Kinds.HOST), "A host of the topology to use as the jump host."),
                 optional("address", new Type.Text(), "Name or IP address of a jump host outside the topology."),
                 defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
                 optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user."),

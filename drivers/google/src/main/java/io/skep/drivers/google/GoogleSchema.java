@@ -3,6 +3,7 @@ package io.skep.drivers.google;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Values;
@@ -68,7 +69,7 @@ final class GoogleSchema {
                             "reach_privately",
                             BOOL,
                             "Whether skep connects to the private address even if there is an external one."),
-                    optional("via", new Type.Reference("host"), "A host of the topology to use as a jump host."),
+                    optional("via", new Type.Reference(Kinds.HOST), "A host of the topology to use as a jump host."),
                     optional("firewall", BOOL, "Whether skep creates firewall rules. Default: true."),
                     optional(
                             "default_deny",

@@ -15,6 +15,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -101,7 +102,7 @@ final class StalePlanCheck {
      */
     private boolean matchesFingerprint(Address address, String fingerprint, Observed observed) {
         return fingerprint.equals(ObservedFingerprint.of(observed, digests))
-                || (address.kind().equals("host")
+                || (address.is(Kinds.HOST)
                         && observed instanceof Observed.Present(Entries values, Entries outputs)
                         && fingerprint.equals(
                                 ObservedFingerprint.of(new Observed.Present(values, paths.resolve(outputs)), digests)));

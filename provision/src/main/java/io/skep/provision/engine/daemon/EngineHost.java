@@ -31,7 +31,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(30);
 
     public static EngineHost of(ApplyContext context, Address engine) throws RemoteException, InterruptedException {
-        Address host = engine.as("host");
+        Address host = engine.host();
         return new EngineHost(
                 context,
                 engine,
@@ -197,12 +197,15 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     public UserError rollBack(String reason, boolean restart, boolean reopenSockets)
             throws RemoteException, InterruptedException {
         EngineFiles.requireSuccess(connection.run(EngineFiles.RESTORE));
+        NextStep advice = reason.contains(TimeLimits.HINT)
+                ? TimeLimits.raise()
+                : NextStep.manual("Correct the engine's settings.");
         if (!restart) {
             connection.run(service().stop());
             return new UserError(
                     name + ": Docker Engine does not start with these settings: " + reason
                             + ". The settings were rolled back",
-                    NextStep.manual("Correct the engine's settings."));
+                    advice);
         }
         boolean recovered = connection
                 .run(reopenSockets ? service().reopen() : service().restart())
@@ -213,7 +216,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
                         + (recovered
                                 ? "and the engine is running with them"
                                 : "but the engine does not start with them either: " + readFailureLog()),
-                NextStep.manual("Correct the engine's settings."));
+                advice);
     }
 
     /** Returns the engine's outputs. */

@@ -90,7 +90,7 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
         if (!(rotation instanceof Nothing)) {
             observed.put(EngineSpec.ROTATION, rotation);
         }
-        Address host = target.address().as("host");
+        Address host = target.address().host();
         String hostName = Values.textOf(context.outputs(host), "name").orElse(host.label());
         String certificateStatus = new ServerCertificate(tls, subjectAltNames(context.outputs(host), hostName))
                 .status(context, files.certificate(), files.authorities());
@@ -113,7 +113,7 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
         CertificateAuthority authority = ServerCertificate.authority(context);
         String socket = SocketDropIn.render(listen);
         ServerCertificate server =
-                new ServerCertificate(tls, subjectAltNames(context.outputs(engine.as("host")), hostName));
+                new ServerCertificate(tls, subjectAltNames(context.outputs(engine.host()), hostName));
         boolean keepCertificate = !renewCertificate
                 && server.status(authority, current.certificate(), context.now())
                         .equals(ServerCertificate.VALID);

@@ -50,7 +50,7 @@ public final class SwarmStateFiles {
 
     /** A manager keeps its Raft log, which may be the only one. Any other node starts outside the swarm and rejoins. */
     private static String repair(EngineHost host, String directory, List<String> damaged) {
-        Entries node = host.context().outputs(host.engine().as("node"));
+        Entries node = host.context().outputs(host.engine().node());
         Optional<String> managerAddress =
                 Values.textOf(node, "role").filter("manager"::equals).flatMap(_ -> Values.textOf(node, "address"));
         if (managerAddress.isEmpty()) {

@@ -103,7 +103,7 @@ record EngineCheck(
 
     @Override
     public List<EngineProblem> call() throws InterruptedException {
-        String name = Values.textOf(context.outputs(engine.as("host")), "name").orElse(engine.label());
+        String name = Values.textOf(context.outputs(engine.host()), "name").orElse(engine.label());
         List<EngineProblem> problems = new ArrayList<>();
         try {
             Entries desired = resolveKnown(spec);

@@ -9,6 +9,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.daemon.EngineFiles;
@@ -47,19 +48,19 @@ public final class EnginePreflight {
         Map<Address, List<Step>> steps =
                 plan.steps().stream().map(PlannedStep::step).collect(Collectors.groupingBy(Step::address));
         boolean changesExistingNodes = changes.values().stream()
-                .anyMatch(change -> change.address().kind().equals("node") && !(change instanceof Change.Create));
+                .anyMatch(change -> change.address().is(Kinds.NODE) && !(change instanceof Change.Create));
         plan.desired().forEach((engine, resource) -> {
             if (!engine.kind().equals(EngineType.KIND)) {
                 return;
             }
-            Change host = changes.get(engine.as("host"));
-            Change node = changes.get(engine.as("node"));
-            boolean swarmMember = plan.desired().containsKey(engine.as("node"));
+            Change host = changes.get(engine.host());
+            Change node = changes.get(engine.node());
+            boolean swarmMember = plan.desired().containsKey(engine.node());
             boolean joinsOrReboots = swarmMember && node != null && (host != null || !(node instanceof Change.Update));
             List<Step> engineSteps = steps.getOrDefault(engine, List.of());
             if (joinsOrReboots || engineSteps.stream().anyMatch(EngineCheck::mayRestart)) {
                 checks.put(
-                        engine.as("host"),
+                        engine.host(),
                         new EngineCheck(
                                 context,
                                 engine,
@@ -73,7 +74,7 @@ public final class EnginePreflight {
     }
 
     private EngineCheck.HostToQuery hostToQuery(Address engine, @Nullable Change host) {
-        Observed observed = context.observed(engine.as("host"));
+        Observed observed = context.observed(engine.host());
         if (!(observed instanceof Observed.Present)
                 || observed.isStopped()
                 || context.observed(engine) instanceof Observed.Unreachable) {
@@ -91,7 +92,7 @@ public final class EnginePreflight {
     public SortedSet<Address> hosts() {
         return checks.values().stream()
                 .filter(check -> check.hostToQuery() != EngineCheck.HostToQuery.NO_HOST)
-                .map(check -> check.engine().as("host"))
+                .map(check -> check.engine().host())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -23,7 +23,7 @@ public final class CloudMtuWarning implements OrderRule {
 
     static List<Diagnostic> check(PlanContext context) {
         List<Address> nodes = context.desiredAddresses("node").stream()
-                .filter(node -> spec(context, node.as("host")).get("driver").equals(Values.text("google")))
+                .filter(node -> spec(context, node.host()).get("driver").equals(Values.text("google")))
                 .toList();
         if (nodes.isEmpty()) {
             return List.of();

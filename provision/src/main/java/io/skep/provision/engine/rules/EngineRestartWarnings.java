@@ -40,11 +40,11 @@ public final class EngineRestartWarnings implements OrderRule {
             }
             List<Difference> differences = List.of();
             if (context.change(engine) instanceof Change.Create create
-                    && !(context.change(engine.as("host")) instanceof Change.Replace)) {
+                    && !(context.change(engine.host()) instanceof Change.Replace)) {
                 differences = OverwrittenSettings.differences(create.after(), observed);
                 OverwrittenSettings.warning(engine, differences).ifPresent(warnings::add);
             } else if (context.change(engine) instanceof Change.Update update
-                    && context.spec(engine.as("node")).isEmpty()) {
+                    && context.spec(engine.node()).isEmpty()) {
                 // A restart for a certificate has its own warning.
                 differences = update.differences().stream()
                         .filter(difference -> !difference.path().startsWith("tls."))

@@ -8,7 +8,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.daemon.ServiceDropIn;
 import java.net.InetAddress;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class ManagerProxyWarning implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         Optional<Address> proxiedEngine = context.desiredAddresses("node").stream()
-                .map(node -> node.as(EngineType.KIND))
+                .map(node -> node.engine())
                 .filter(engine -> Values.entriesOf(spec(context, engine), "proxy")
                         .get("no_proxy")
                         .equals(ServiceDropIn.DEFAULT_NO_PROXY))
@@ -68,7 +67,7 @@ public final class ManagerProxyWarning implements OrderRule {
         if (spec(context, node).get("advertise_addr") instanceof Value.Text(String advertised)) {
             return Optional.of(advertised.replaceFirst("^([0-9.]+):\\d+$|^\\[(.*)]:\\d+$", "$1$2"));
         }
-        return Values.entriesOf(spec(context, node.as("host")), "settings").get("address")
+        return Values.entriesOf(spec(context, node.host()), "settings").get("address")
                         instanceof Value.Text(String configured)
                 ? Optional.of(configured)
                 : Optional.empty();

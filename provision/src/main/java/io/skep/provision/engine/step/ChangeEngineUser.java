@@ -35,7 +35,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

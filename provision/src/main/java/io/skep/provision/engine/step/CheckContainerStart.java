@@ -28,7 +28,7 @@ public record CheckContainerStart(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override
@@ -43,7 +43,7 @@ public record CheckContainerStart(Address address) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        verify(EngineHost.of(context, address.as("engine")), "the host was rebooted");
+        verify(EngineHost.of(context, address.engine()), "the host was rebooted");
         return Entries.NONE;
     }
 

@@ -41,7 +41,7 @@ public record ConfigureEngine(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override
@@ -73,7 +73,7 @@ public record ConfigureEngine(
         }
         // Only a node has swarm files. A new engine may simply not have been started yet.
         if (status.daemon().isEmpty()
-                && context.outputs(address.as("node")).entries().containsKey("role")) {
+                && context.outputs(address.node()).entries().containsKey("role")) {
             SwarmStateFiles.check(host, before);
         }
         checkNoDataLoss(host.name(), status, before, after);

@@ -45,7 +45,7 @@ public record InstallBuildx(Address address, Address host) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        EngineHost builder = EngineHost.of(context, host.as("engine"));
+        EngineHost builder = EngineHost.of(context, host.engine());
         if (builder.connection().query(HAS_BUILDKIT).isSuccess()) {
             return Entries.NONE;
         }

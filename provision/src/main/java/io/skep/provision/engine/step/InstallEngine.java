@@ -52,7 +52,7 @@ public record InstallEngine(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override
@@ -299,10 +299,11 @@ public record InstallEngine(
 
     static String summarizeErrors(String output) {
         List<String> lines = output.lines().distinct().toList();
-        // apt's final errors give the cause. Its earlier lines only name what failed.
-        for (String prefix : List.of("E:", "dpkg: error", "Err:")) {
+        // apt's final errors give the cause, unless it is a dependency. Its earlier lines only name what failed.
+        for (String pattern : List.of(".*\\sDepends: .* but .*", "E:.*", "dpkg: error.*", "Err:.*")) {
             List<String> errors = lines.stream()
-                    .filter(line -> line.startsWith(prefix))
+                    .filter(line -> line.matches(pattern))
+                    .map(String::strip)
                     .limit(3)
                     .toList();
             if (!errors.isEmpty()) {

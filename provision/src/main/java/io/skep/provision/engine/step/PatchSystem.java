@@ -30,7 +30,7 @@ public record PatchSystem(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -40,7 +40,7 @@ public record PreloadImages(Address address, Entries spec) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -29,7 +29,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

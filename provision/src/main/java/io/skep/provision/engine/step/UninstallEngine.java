@@ -22,7 +22,7 @@ import java.util.Optional;
 public record UninstallEngine(Address address, Entries spec) implements Step {
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -19,7 +19,7 @@ public record UpdateDockerGroup(Address address, Entries spec, Entries before) i
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -78,7 +78,7 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
         TreeMap<String, String> endpoints = new TreeMap<>();
         for (ResourceState engine : state.resources().values()) {
             if (engine.address().kind().equals(EngineType.KIND)) {
-                Address host = engine.address().as("host");
+                Address host = engine.address().host();
                 Entries outputs =
                         state.resource(host).map(ResourceState::outputs).orElse(Entries.NONE);
                 EngineEndpoint.of(engine.spec(), outputs)

@@ -23,7 +23,7 @@ public record EngineLocation(String id) {
 
     /** Returns the location of a host's engine, given any resource of that host. */
     public static EngineLocation of(Address resource) {
-        return new EngineLocation(resource.as("host").toString());
+        return new EngineLocation(resource.host().toString());
     }
 
     /** Returns the host, or empty for the local and the simulated engine. */

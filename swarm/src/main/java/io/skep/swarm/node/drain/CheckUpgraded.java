@@ -57,7 +57,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String reason = Values.textOf(context.outputs(address.as("engine")), ROLLBACK_REASON_OUTPUT)
+        String reason = Values.textOf(context.outputs(address.engine()), ROLLBACK_REASON_OUTPUT)
                 .orElse("");
         if (!reason.isEmpty()) {
             throw new UserError(

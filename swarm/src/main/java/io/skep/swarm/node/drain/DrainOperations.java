@@ -58,8 +58,8 @@ public record DrainOperations(
         TreeMap<Address, String> selected = new TreeMap<>();
         for (Address host : hosts) {
             selected.put(
-                    host.as("node"),
-                    NodeDocument.storedId(context, host.as("node"))
+                    host.node(),
+                    NodeDocument.storedId(context, host.node())
                             .orElseThrow(() -> new UserError(host.label() + " is not a node of the swarm.")));
         }
         List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
@@ -44,7 +45,7 @@ final class ImagePrefetch {
             Placement.of(service.spec()).eligibleNodes(nodes).stream()
                     .map(node -> node.path("ID").asString(""))
                     .filter(id -> service.status().runningOn(id) == 0)
-                    .flatMap(id -> context.findByOutput("node", "node_id", id).stream())
+                    .flatMap(id -> context.findByOutput(Kinds.NODE, "node_id", id).stream())
                     .sorted()
                     .limit(Math.max(MAX_NODES_PER_SERVICE, service.status().runningOn(nodeId)))
                     .forEach(node -> servicesByNode
@@ -97,7 +98,7 @@ final class ImagePrefetch {
     private static RegistryAuth auth(ApplyContext context, DisplacedService service, ImageName image)
             throws RemoteException, InterruptedException {
         boolean shared = context
-                .findByOutput("service", "service_id", service.status().id())
+                .findByOutput(Kinds.SERVICE, "service_id", service.status().id())
                 .stream()
                 .anyMatch(address -> context.observed(address) instanceof Observed.Present present
                         && Values.boolOf(present.values(), "registry_auth").orElse(true));

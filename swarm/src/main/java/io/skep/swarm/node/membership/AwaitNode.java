@@ -14,7 +14,7 @@ public record AwaitNode(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -19,7 +19,7 @@ public record IdentifyNode(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

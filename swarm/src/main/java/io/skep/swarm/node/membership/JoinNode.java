@@ -36,7 +36,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override
@@ -65,7 +65,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         for (StaleAddress stale : staleAddresses) {
             context.progress(stale.node().label() + " advertises its previous address " + stale.advertised()
                     + ". Redirecting " + address.label() + " to " + stale.current());
-            AddressRedirect.add(context.connect(address.as("host")), stale);
+            AddressRedirect.add(context.connect(address.host()), stale);
         }
         if (before.isInactive()) {
             join(context, engine);
@@ -81,14 +81,14 @@ public record JoinNode(Address address, Entries spec) implements Step {
         // If no address is stale anymore, another node has already run the cleanup, possibly before this host's
         // redirects were added.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
-            AddressRedirect.removeAll(context.connect(address.as("host")));
+            AddressRedirect.removeAll(context.connect(address.host()));
         }
         return outputs;
     }
 
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         String role = Values.textOf(spec, "role").orElse("worker");
-        NodeAddresses addresses = NodeAddresses.of(context, address.as("host"), spec);
+        NodeAddresses addresses = NodeAddresses.of(context, address.host(), spec);
         String availability =
                 Values.textOf(context.resolve(spec), "availability").orElse("active");
         JoinParameters parameters = JoinParameters.fetch(context, role);

@@ -36,7 +36,7 @@ public record LeaveSwarm(
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class NetworkAgent {
     public static boolean isMissing(ApplyContext context, Address node) throws RemoteException, InterruptedException {
         for (int read = 0; read < READS; read++) {
             String sockets =
-                    context.connectReadOnly(node.as("host")).query(LIST_SOCKETS).stdout();
+                    context.connectReadOnly(node.host()).query(LIST_SOCKETS).stdout();
             if (sockets.isBlank() || GOSSIP.matcher(sockets).find()) {
                 return false;
             }

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
@@ -58,7 +59,7 @@ public final class OverlayProbe {
         for (Address peer : peers(context, node)) {
             Optional<String> address = addressOf(context, peer);
             if (address.isPresent()) {
-                if (context.connectReadOnly(node.as("host"))
+                if (context.connectReadOnly(node.host())
                         .query(connectCommand(address.get()))
                         .stderr()
                         .contains("refused")) {
@@ -76,7 +77,7 @@ public final class OverlayProbe {
                 .filter(each -> each.path("Status").path("State").asString("").equals("ready"))
                 .map(each -> each.path("ID").asString(""))
                 .collect(Collectors.toSet());
-        return context.outputs("node").keySet().stream()
+        return context.outputs(Kinds.NODE).keySet().stream()
                 .filter(peer -> !peer.equals(node))
                 .filter(peer -> NodeDocument.storedId(context, peer)
                         .filter(readyIds::contains)
@@ -87,7 +88,7 @@ public final class OverlayProbe {
 
     private static Optional<String> addressOf(ApplyContext context, Address node) throws InterruptedException {
         try {
-            return INET.matcher(context.connectReadOnly(node.as("host"))
+            return INET.matcher(context.connectReadOnly(node.host())
                             .query(SHOW_ADDRESSES)
                             .stdout())
                     .results()

@@ -5,6 +5,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -30,7 +31,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override
@@ -43,7 +44,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
         if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String currentNodeId = context.observed(address.as("host")) instanceof Observed.Absent
+        String currentNodeId = context.observed(address.host()) instanceof Observed.Absent
                 ? ""
                 : Membership.of(HostEngines.reader(context, address)).nodeId();
         return Managers.execute(
@@ -78,10 +79,10 @@ public record RemoveBrokenJoin(Address address) implements Step {
     public static List<ObjectNode> findOrphans(
             EngineReader manager, ReadContext context, Address node, String currentNodeId)
             throws RemoteException, InterruptedException {
-        String hostname =
-                Values.textOf(context.outputs(node.as("host")), "name").orElseGet(() -> node.label());
+        String hostname = Values.textOf(context.outputs(node.host()), "name").orElseGet(() -> node.label());
         Set<String> knownIds = new TreeSet<>(Set.of(currentNodeId));
-        context.outputs("node").forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(knownIds::add));
+        context.outputs(Kinds.NODE)
+                .forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(knownIds::add));
         return manager.list(ApiPath.to("/nodes")).stream()
                 .filter(entry -> isOrphanOf(entry, hostname)
                         && !knownIds.contains(entry.path("ID").asString("")))

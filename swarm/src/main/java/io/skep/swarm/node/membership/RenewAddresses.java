@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -129,7 +130,7 @@ public record RenewAddresses(Address address) implements Step {
      * until it reboots.
      */
     private static void removeRedirects(ApplyContext context) throws RemoteException, InterruptedException {
-        for (Address host : context.outputs("host").keySet()) {
+        for (Address host : context.outputs(Kinds.HOST).keySet()) {
             try {
                 AddressRedirect.removeAll(context.connect(host));
             } catch (RemoteException e) {

@@ -3,6 +3,7 @@ package io.skep.swarm.node.membership;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
@@ -56,7 +57,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
     private static Optional<StaleAddress> checkManager(ApplyContext context, JsonNode entry)
             throws RemoteException, InterruptedException {
         String id = entry.path("ID").asString("");
-        for (Map.Entry<Address, Entries> node : context.outputs("node").entrySet()) {
+        for (Map.Entry<Address, Entries> node : context.outputs(Kinds.NODE).entrySet()) {
             if (NodeDocument.id(node.getValue()).filter(id::equals).isPresent()) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));
                 return detect(entry, membership)

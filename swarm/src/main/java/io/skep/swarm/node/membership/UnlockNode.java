@@ -29,7 +29,7 @@ public record UnlockNode(Address address) implements Step {
 
     @Override
     public Address target() {
-        return address.as("host");
+        return address.host();
     }
 
     @Override

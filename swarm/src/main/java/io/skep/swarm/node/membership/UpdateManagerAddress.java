@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -47,7 +48,7 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, manager);
-        ForcedCluster.readvertise(context, manager.as("host"), spec, nodeSpec);
+        ForcedCluster.readvertise(context, manager.host(), spec, nodeSpec);
         List<StaleAddress> staleAddresses = StaleAddress.findAll(context);
         if (staleAddresses.isEmpty() && address.equals(manager)) {
             // An earlier attempt may have renewed the address, and left its stand-in promoted and the redirects in
@@ -63,7 +64,7 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
                 continue;
             }
             for (Address worker : workers) {
-                AddressRedirect.add(context.connect(worker.as("host")), stale);
+                AddressRedirect.add(context.connect(worker.host()), stale);
             }
             context.poll(
                     TIMEOUT,
@@ -77,10 +78,10 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
     /** Returns the other nodes whose hosts respond and still are those nodes. The plan replaces the rest. */
     private List<Address> runningWorkers(ApplyContext context) {
         List<Address> workers = new ArrayList<>();
-        for (Address node : context.outputs("node").keySet()) {
+        for (Address node : context.outputs(Kinds.NODE).keySet()) {
             boolean staysMember = context.observed(node) instanceof Observed.Present(Entries values, Entries _)
                     && Values.boolOf(values, NodeDocument.JOINED).orElse(false)
-                    && context.observed(node.as("engine")) instanceof Observed.Present
+                    && context.observed(node.engine()) instanceof Observed.Present
                     && !context.isBeingRemoved(node);
             if (staysMember && !node.equals(manager)) {
                 workers.add(node);

@@ -6,6 +6,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -103,7 +104,7 @@ final class ConnectivityCheck {
 
     private static void warnIfPortUnreachable(ApplyContext context, String name, Address host, Entries port)
             throws InterruptedException {
-        Optional<String> address = Values.textOf(context.outputs(host.as("node")), "address");
+        Optional<String> address = Values.textOf(context.outputs(host.node()), "address");
         Optional<Long> published = Values.longOf(port, "published");
         if (address.isEmpty()
                 || published.isEmpty()
@@ -169,11 +170,11 @@ final class ConnectivityCheck {
 
     /** Returns the host of the node with the given ID, or empty if the node is not in the state. */
     static Optional<Address> hostOf(ApplyContext context, String nodeId) {
-        return context.outputs("node").entrySet().stream()
+        return context.outputs(Kinds.NODE).entrySet().stream()
                 .filter(node -> Values.textOf(node.getValue(), "node_id")
                         .filter(nodeId::equals)
                         .isPresent())
-                .map(node -> node.getKey().as("host"))
+                .map(node -> node.getKey().host())
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
@@ -22,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class CredentialSpecMapper {
 
     static final Attribute CONFIG = Attribute.optional(
-            "config", new Type.Reference("config"), "The config that holds the credential spec: config.NAME.");
+            "config", new Type.Reference(Kinds.CONFIG), "The config that holds the credential spec: config.NAME.");
     private static final String BLOCK = "credential_spec";
     private static final String RUNTIME = "Runtime";
 

@@ -4,6 +4,7 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -25,7 +26,7 @@ public final class ServiceSchema {
     static final FieldTable FIELDS = ContainerFields.TABLE.concat(TaskFields.TABLE);
 
     private static final Schema NETWORK = Schema.of(
-            required("source", new Type.Reference("network"), "The network to attach: network.NAME."),
+            required("source", new Type.Reference(Kinds.NETWORK), "The network to attach: network.NAME."),
             defaulted(
                     "aliases",
                     new Type.ListOf(TEXT, false),
@@ -99,7 +100,7 @@ public final class ServiceSchema {
                             .since("1.41"),
                     defaulted(
                             "networks",
-                            new Type.ListOf(new Type.Reference("network"), false),
+                            new Type.ListOf(new Type.Reference(Kinds.NETWORK), false),
                             NO_ITEMS,
                             "The networks to attach."),
                     defaulted(

@@ -5,6 +5,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -179,7 +180,7 @@ public final class StackConverter {
     private Resource convertImage(ComposeService service) {
         // Nodes wait for their images, so an image must not wait for what the stack needs in the swarm.
         SortedSet<Address> dependencies = new TreeSet<>(stackBlock.dependencies());
-        dependencies.removeIf(dependency -> !dependency.kind().equals("archive"));
+        dependencies.removeIf(dependency -> !dependency.is(Kinds.ARCHIVE));
         EvaluatedBlock evaluated = new EvaluatedBlock(
                 stack.names().address(ImageType.KIND, service.name()),
                 BuildConverter.convert(service, stackBlock.body(), directory.isEmpty() ? "." : directory),

@@ -1,0 +1,231 @@
+package io.skep.plans.schema;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Reads a spec, or a resource's outputs, into a record. The component {@code dataRoot} holds the field {@code data_root}.
+ *
+ * <p>A component is a {@code String}, {@code boolean}, {@code int}, {@code long}, {@code Duration}, enum or record, or an
+ * {@code Optional}, {@code List} or {@code Map} of these. Reading never fails. A field that is unset, unknown until apply or of
+ * another type has the schema's default, or else the component's {@link Default}, or else is empty, false, zero or the enum's
+ * first constant. A {@link Value} or {@link Entries} component holds the field as it is, to tell those cases apart.
+ *
+ * <p>A secret yields its content, so a record must be neither stored nor printed.
+ */
+public final class SpecReader<T extends Record> {
+
+    /** The value of a field that is unset and has no default in the schema, because skep does not manage it then. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Default {
+        String value();
+    }
+
+    /** The field's name, if it does not follow from the component's. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Named {
+        String value();
+    }
+
+    /** Converts a value to one Java type, if it can. */
+    private record Conversion(Function<Value, Optional<?>> convert, Object empty) {
+        Object or(Value value, Object otherwise) {
+            Optional<?> converted = convert.apply(value);
+            return converted.isPresent() ? converted.get() : otherwise;
+        }
+    }
+
+    private record Component(String field, Conversion conversion, Object otherwise) {}
+
+    private final Constructor<T> constructor;
+    private final List<Component> components = new ArrayList<>();
+
+    private SpecReader(Class<T> type, Optional<Schema> schema) {
+        List<Class<?>> parameters = new ArrayList<>();
+        for (RecordComponent component : type.getRecordComponents()) {
+            parameters.add(component.getType());
+            components.add(component(component, schema));
+        }
+        try {
+            constructor = type.getDeclaredConstructor(parameters.toArray(Class<?>[]::new));
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(type + " has no canonical constructor", e);
+        }
+        constructor.setAccessible(true);
+    }
+
+    /** Returns a reader that takes defaults from the schema, and refuses a component that names none of its fields. */
+    public static <T extends Record> SpecReader<T> of(Class<T> type, Schema schema) {
+        return new SpecReader<>(type, Optional.of(schema));
+    }
+
+    /** Returns a reader for values that have no schema, such as outputs. */
+    public static <T extends Record> SpecReader<T> of(Class<T> type) {
+        return new SpecReader<>(type, Optional.empty());
+    }
+
+    public T read(Entries values) {
+        Object[] arguments = new Object[components.size()];
+        for (int index = 0; index < arguments.length; index++) {
+            Component component = components.get(index);
+            arguments[index] = component.conversion().or(values.get(component.field()), component.otherwise());
+        }
+        try {
+            return constructor.newInstance(arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Component component(RecordComponent component, Optional<Schema> schema) {
+        Named named = component.getAnnotation(Named.class);
+        String field = named == null ? snakeCase(component.getName()) : named.value();
+        Optional<Attribute> attribute = schema.flatMap(fields -> fields.attribute(field));
+        Optional<Nested> block = schema.flatMap(fields -> fields.block(field));
+        if (schema.isPresent() && attribute.isEmpty() && block.isEmpty()) {
+            throw new IllegalArgumentException(component.getDeclaringRecord() + ": the schema has no field " + field);
+        }
+        Conversion conversion = conversion(component.getGenericType(), block.map(Nested::schema));
+        Default fallback = component.getAnnotation(Default.class);
+        Object otherwise = fallback == null
+                ? conversion.empty()
+                : conversion.convert().apply(Values.text(fallback.value())).orElseThrow();
+        return new Component(
+                field,
+                conversion,
+                conversion.or(attribute.map(Attribute::otherwise).orElse(Value.NOTHING), otherwise));
+    }
+
+    private static String snakeCase(String name) {
+        StringBuilder snake = new StringBuilder();
+        for (int index = 0; index < name.length(); index++) {
+            char letter = name.charAt(index);
+            snake.append(Character.isUpperCase(letter) ? "_" : "").append(Character.toLowerCase(letter));
+        }
+        return snake.toString();
+    }
+
+    private static Conversion conversion(java.lang.reflect.Type type, Optional<Schema> schema) {
+        if (type instanceof ParameterizedType generic) {
+            java.lang.reflect.Type[] arguments = generic.getActualTypeArguments();
+            return container((Class<?>) generic.getRawType(), conversion(arguments[arguments.length - 1], schema));
+        }
+        Class<?> plain = (Class<?>) type;
+        if (plain == Value.class) {
+            return new Conversion(value -> Optional.of(value).filter(set -> !set.equals(Value.NOTHING)), Value.NOTHING);
+        } else if (plain == Entries.class) {
+            return new Conversion(SpecReader::entries, Entries.NONE);
+        } else if (plain.isRecord()) {
+            SpecReader<?> nested = new SpecReader<>(plain.asSubclass(Record.class), schema);
+            return new Conversion(value -> entries(value).map(nested::read), nested.read(Entries.NONE));
+        }
+        return scalar(plain);
+    }
+
+    @SuppressWarnings("OptionalMapToOptional") // The outer one says whether the conversion succeeded.
+    private static Conversion container(Class<?> type, Conversion element) {
+        if (type == Optional.class) {
+            return new Conversion(value -> element.convert().apply(value).map(Optional::of), Optional.empty());
+        } else if (type == List.class) {
+            return new Conversion(value -> items(value).map(items -> list(items, element)), List.of());
+        } else if (type == Map.class || type == SortedMap.class) {
+            return new Conversion(
+                    value -> entries(value).map(entries -> map(entries, element)), Collections.emptySortedMap());
+        }
+        throw new IllegalArgumentException("a spec cannot hold a " + type);
+    }
+
+    private static Conversion scalar(Class<?> type) {
+        if (type == String.class) {
+            return new Conversion(SpecReader::text, "");
+        } else if (type == boolean.class || type == Boolean.class) {
+            return new Conversion(
+                    value -> text(value)
+                            .filter(List.of("true", "false")::contains)
+                            .map(Boolean::valueOf),
+                    false);
+        } else if (type == long.class || type == Long.class) {
+            return new Conversion(SpecReader::whole, 0L);
+        } else if (type == int.class || type == Integer.class) {
+            return new Conversion(
+                    value -> whole(value).map(number -> Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE)), 0);
+        } else if (type == Duration.class) {
+            return new Conversion(
+                    value -> text(value).flatMap(DurationSyntax::nanoseconds).map(Duration::ofNanos), Duration.ZERO);
+        } else if (type.isEnum()) {
+            Map<String, Object> constants = new TreeMap<>();
+            for (Object constant : type.getEnumConstants()) {
+                constants.put(((Enum<?>) constant).name().toLowerCase(Locale.ROOT), constant);
+            }
+            return new Conversion(
+                    value -> text(value).map(word -> constants.get(word.replace('-', '_'))),
+                    type.getEnumConstants()[0]);
+        }
+        throw new IllegalArgumentException("a spec cannot hold a " + type);
+    }
+
+    private static Optional<String> text(Value value) {
+        return switch (Values.revealed(value)) {
+            case Value.Text(String text) -> Optional.of(text);
+            case Value.Numeric number -> Optional.of(number.plain());
+            case Value.Bool(boolean truth) -> Optional.of(Boolean.toString(truth));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Long> whole(Value value) {
+        try {
+            return text(value).map(Long::valueOf);
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Entries> entries(Value value) {
+        return Values.revealed(value) instanceof Entries entries ? Optional.of(entries) : Optional.empty();
+    }
+
+    private static Optional<List<? extends Value>> items(Value value) {
+        return switch (Values.revealed(value)) {
+            case Value.Items(List<Value> items) -> Optional.of(items);
+            case Value.Unique(var members) ->
+                Optional.of(members.stream().map(Values::text).toList());
+            default -> Optional.empty();
+        };
+    }
+
+    private static List<Object> list(List<? extends Value> items, Conversion element) {
+        List<Object> list = new ArrayList<>();
+        items.forEach(item -> element.convert().apply(item).ifPresent(list::add));
+        return Collections.unmodifiableList(list);
+    }
+
+    private static SortedMap<String, Object> map(Entries entries, Conversion element) {
+        SortedMap<String, Object> map = new TreeMap<>();
+        entries.entries().forEach((key, value) -> element.convert().apply(value).ifPresent(item -> map.put(key, item)));
+        return Collections.unmodifiableSortedMap(map);
+    }
+}
