@@ -34,7 +34,7 @@ public final class ServiceSchema {
                     "Additional DNS names of the service on this network."),
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the network's driver."));
 
-    private static final Schema PORT = Schema.of(
+    static final Schema PORT = Schema.of(
             required("target", INTEGER, "The port the container listens on."),
             optional("published", INTEGER, "The port published on the nodes. Default: chosen by the swarm."),
             defaulted("protocol", oneOf("tcp", "udp", "sctp"), Values.text("tcp"), "The protocol."),
@@ -45,6 +45,8 @@ public final class ServiceSchema {
                     "The publish mode: on every node via the routing mesh (ingress), or only where a task runs (host)."));
 
     private static final Type MODE = new Type.Form("[0-7]{3,4}", "octal digits such as \"0440\"");
+
+    static final Schema SECRET_FILE = fileSchema(Kinds.SECRET, "/run/secrets/NAME");
 
     private static Schema fileSchema(String kind, String defaultPath) {
         return Schema.of(
@@ -118,8 +120,8 @@ public final class ServiceSchema {
             .withBlock("port", false, true, PORT)
             .withBlock("mount", false, true, MountFields.SCHEMA)
             .withBlock("network", false, true, NETWORK)
-            .withBlock("secret", false, true, fileSchema("secret", "/run/secrets/NAME"))
-            .withBlock("config", false, true, fileSchema("config", "/NAME"))
+            .withBlock("secret", false, true, SECRET_FILE)
+            .withBlock("config", false, true, fileSchema(Kinds.CONFIG, "/NAME"))
             .withBlock("update", false, false, rolloutSchema("pause", "continue", "rollback"))
             .withBlock("rollback", false, false, rolloutSchema("pause", "continue"))
             .withBlock("restart", false, false, RESTART)

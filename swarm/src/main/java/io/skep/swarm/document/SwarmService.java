@@ -1,0 +1,141 @@
+package io.skep.swarm.document;
+
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** A service, as a manager reports it. A field that the document does not have is an empty string or zero. */
+public record SwarmService(JsonNode json) implements SwarmObject {
+
+    /** Returns all services of the swarm, whoever created them. */
+    public static List<SwarmService> list(EngineReader manager) throws RemoteException, InterruptedException {
+        return manager.list(ApiPath.to("/services")).stream()
+                .map(SwarmService::new)
+                .toList();
+    }
+
+    /** Returns the service that has this name, this ID, or an ID with this prefix. */
+    public static Optional<SwarmService> find(EngineReader manager, String nameOrId)
+            throws RemoteException, InterruptedException {
+        return manager.find(ApiPath.to("/services", nameOrId)).map(SwarmService::new);
+    }
+
+    /** Returns the service with exactly this name. */
+    public static Optional<SwarmService> named(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
+        return find(manager, name).filter(service -> service.name().equals(name));
+    }
+
+    @Override
+    public String id() {
+        return json.path("ID").asString("");
+    }
+
+    @Override
+    public String name() {
+        return spec().path("Name").asString("");
+    }
+
+    @Override
+    public JsonNode labels() {
+        return spec().path("Labels");
+    }
+
+    public JsonNode spec() {
+        return json.path("Spec");
+    }
+
+    public ServiceMode mode() {
+        return ServiceMode.of(spec());
+    }
+
+    /** Returns the number of replicas, or empty unless the mode is {@code replicated}. */
+    public Optional<Long> replicas() {
+        JsonNode replicas = spec().at("/Mode/Replicated/Replicas");
+        return replicas.isNumber() ? Optional.of(replicas.asLong()) : Optional.empty();
+    }
+
+    /** Returns how many tasks of a replicated job must complete. */
+    public long totalCompletions() {
+        return spec().at("/Mode/ReplicatedJob/TotalCompletions").asLong(1);
+    }
+
+    /** Returns the number of a job's latest run. */
+    public long jobIteration() {
+        return json.at("/JobStatus/JobIteration/Index").asLong(0);
+    }
+
+    public String image() {
+        return spec().at("/TaskTemplate/ContainerSpec/Image").asString("");
+    }
+
+    /** Returns whether the tasks print to a TTY, so that their logs have no frames. */
+    public boolean hasTty() {
+        return spec().at("/TaskTemplate/ContainerSpec/TTY").asBoolean(false);
+    }
+
+    /** Returns the IDs of the networks that the tasks attach to. */
+    public List<String> networkIds() {
+        return spec().at("/TaskTemplate/Networks")
+                .valueStream()
+                .map(attachment -> attachment.path("Target").asString(""))
+                .toList();
+    }
+
+    /** Returns the service's virtual IPs on a network, each with its prefix length. */
+    public List<String> virtualIpsOn(String networkId) {
+        return json.at("/Endpoint/VirtualIPs")
+                .valueStream()
+                .filter(virtualIp -> virtualIp.path("NetworkID").asString("").equals(networkId))
+                .map(virtualIp -> virtualIp.path("Addr").asString(""))
+                .toList();
+    }
+
+    /** Returns {@code stop-first} or {@code start-first}. */
+    public String updateOrder() {
+        return spec().at("/UpdateConfig/Order").asString("stop-first");
+    }
+
+    /** Returns whether an update starts a new task before it stops the old one. */
+    public boolean startsFirst() {
+        return updateOrder().equals("start-first");
+    }
+
+    /** Returns how many tasks an update replaces at once, or 0 for all. */
+    public long updateParallelism() {
+        return spec().at("/UpdateConfig/Parallelism").asLong(1);
+    }
+
+    /** Returns the state of the last rolling update, or an empty string if there was none. */
+    public String updateState() {
+        return json.at("/UpdateStatus/State").asString("");
+    }
+
+    public String updateMessage() {
+        return json.at("/UpdateStatus/Message").asString("");
+    }
+
+    /** Returns whether the swarm is carrying out an update or a rollback. */
+    public boolean isUpdateInProgress() {
+        return Set.of("updating", "rollback_started").contains(updateState());
+    }
+
+    /** Returns whether the last update or rollback was paused, leaving the tasks partly updated. */
+    public boolean isUpdatePaused() {
+        return Set.of("paused", "rollback_paused").contains(updateState());
+    }
+
+    /** Returns whether some tasks may have an earlier spec, which the next update of any kind replaces. */
+    public boolean hasUnfinishedUpdate() {
+        return isUpdateInProgress() || isUpdatePaused();
+    }
+
+    /** Returns whether the last update was paused or rolled back. The swarm keeps that status until the next one. */
+    public boolean hasFailedUpdate() {
+        return isUpdatePaused() || updateState().equals("rollback_completed");
+    }
+}

@@ -1,0 +1,185 @@
+package io.skep.swarm.document;
+
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+
+/** A task, as a manager reports it. A field that the document does not have is an empty string or zero. */
+public record SwarmTask(JsonNode json) {
+
+    /** Returns all tasks of the swarm, including their history. */
+    public static List<SwarmTask> list(EngineReader manager) throws RemoteException, InterruptedException {
+        return list(manager, ApiPath.to("/tasks"));
+    }
+
+    /** Returns all tasks of a service that exists, including its history. */
+    public static List<SwarmTask> ofService(EngineReader manager, String serviceId)
+            throws RemoteException, InterruptedException {
+        return matching(manager, Map.of("service", List.of(serviceId)));
+    }
+
+    /** Returns the tasks that were created for a service's current spec. */
+    public static List<SwarmTask> upToDate(EngineReader manager, String serviceId)
+            throws RemoteException, InterruptedException {
+        return matching(manager, Map.of("service", List.of(serviceId), "_up-to-date", List.of("true")));
+    }
+
+    /** Returns the tasks that match filters of the Engine API. */
+    public static List<SwarmTask> matching(EngineReader manager, Map<String, List<String>> filters)
+            throws RemoteException, InterruptedException {
+        return list(manager, ApiPath.to("/tasks").withFilters(new TreeMap<>(filters)));
+    }
+
+    private static List<SwarmTask> list(EngineReader manager, ApiPath path)
+            throws RemoteException, InterruptedException {
+        return manager.list(path).stream().map(SwarmTask::new).toList();
+    }
+
+    public String id() {
+        return json.path("ID").asString("");
+    }
+
+    public String serviceId() {
+        return json.path("ServiceID").asString("");
+    }
+
+    /** Returns the ID of the task's node, or an empty string if it has none yet. */
+    public String nodeId() {
+        return json.path("NodeID").asString("");
+    }
+
+    /** Returns the slot number, which is 0 for a task of a global service. */
+    public long slotNumber() {
+        return json.path("Slot").asLong(0);
+    }
+
+    /** Returns the slot number, or the node ID if there is none. Tasks with the same slot replace one another. */
+    public String slot() {
+        return slotNumber() > 0 ? Long.toString(slotNumber()) : nodeId();
+    }
+
+    /** Returns the current state: {@code new pending ... running complete failed rejected shutdown}. */
+    public String state() {
+        return json.path("Status").path("State").asString("");
+    }
+
+    public String desiredState() {
+        return json.path("DesiredState").asString("");
+    }
+
+    /** Returns the engine's error message. */
+    public String error() {
+        return json.path("Status").path("Err").asString("");
+    }
+
+    /** Returns whether the task is running and healthy, whatever its desired state. */
+    public boolean isRunning() {
+        return state().equals("running");
+    }
+
+    /** Returns whether the desired state is {@code running}. */
+    public boolean shouldRun() {
+        return desiredState().equals("running");
+    }
+
+    /** Returns whether the task is running and is meant to keep running. */
+    public boolean runsAsDesired() {
+        return isRunning() && shouldRun();
+    }
+
+    /** Returns whether the task exited with status 0. */
+    public boolean isComplete() {
+        return state().equals("complete");
+    }
+
+    /** Returns whether the task failed or was rejected. */
+    public boolean hasFailed() {
+        return Set.of("failed", "rejected").contains(state());
+    }
+
+    /** Returns whether the task has ended, or its node has been given up on. */
+    public boolean hasEnded() {
+        return Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned")
+                .contains(state());
+    }
+
+    /** Returns whether the swarm wants the task shut down or removed. */
+    public boolean isUnwanted() {
+        return Set.of("shutdown", "remove").contains(desiredState());
+    }
+
+    /** Returns whether the task is waiting for a node and the swarm has reported why. */
+    public boolean isUnschedulable() {
+        return Set.of("new", "pending").contains(state()) && !error().isEmpty();
+    }
+
+    public Optional<Instant> createdAt() {
+        return time(json.path("CreatedAt"));
+    }
+
+    /** Returns when the task entered its current state. */
+    public Optional<Instant> since() {
+        return time(json.path("Status").path("Timestamp"));
+    }
+
+    /** Returns the index of the last change to the task, which orders the changes of a swarm. */
+    public long version() {
+        return json.path("Version").path("Index").asLong(0);
+    }
+
+    /** Returns the run of the job that the task belongs to, or empty if its service is not a job. */
+    public Optional<Long> jobIteration() {
+        return json.has("JobIteration")
+                ? Optional.of(json.at("/JobIteration/Index").asLong(0))
+                : Optional.empty();
+    }
+
+    /** Returns the task template that the task was created from. */
+    public JsonNode spec() {
+        return json.path("Spec");
+    }
+
+    public String image() {
+        return spec().at("/ContainerSpec/Image").asString("");
+    }
+
+    /** Returns {@code any}, {@code on-failure} or {@code none}. */
+    public String restartCondition() {
+        String condition = spec().at("/RestartPolicy/Condition").asString("");
+        return condition.isEmpty() ? "any" : condition;
+    }
+
+    public String containerId() {
+        return json.at("/Status/ContainerStatus/ContainerID").asString("");
+    }
+
+    /** Returns the host PID of the container's main process. */
+    public long pid() {
+        return json.at("/Status/ContainerStatus/PID").asLong(0);
+    }
+
+    /** Returns the task's addresses on a network, each with its prefix length. */
+    public List<String> addressesOn(String networkId) {
+        return json.path("NetworksAttachments")
+                .valueStream()
+                .filter(attachment -> attachment.at("/Network/ID").asString("").equals(networkId))
+                .flatMap(attachment -> ObservedValues.texts(attachment.path("Addresses")).stream())
+                .toList();
+    }
+
+    private static Optional<Instant> time(JsonNode text) {
+        try {
+            return text.isString() ? Optional.of(Instant.parse(text.asString())) : Optional.empty();
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+}
