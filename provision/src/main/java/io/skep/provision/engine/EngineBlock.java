@@ -4,11 +4,14 @@ import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.Hardening;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -137,6 +140,34 @@ public final class EngineBlock implements BlockType {
 
     /** The schema of the resource. */
     static final Schema RESOURCE_SCHEMA = settingsWith(RUNNING);
+
+    /** The block inside a host. */
+    public static final NestedBlockType IN_HOST = new NestedBlockType() {
+        @Override
+        public String name() {
+            return EngineType.KIND;
+        }
+
+        @Override
+        public Schema schema() {
+            return HOST_BLOCK_SCHEMA;
+        }
+
+        @Override
+        public Resource resource(EvaluatedBlock host, Entries body) {
+            Resource engine = EngineType.resource(
+                    host.address(),
+                    body,
+                    host.dependencies(),
+                    range(host),
+                    range(host, EngineSpec.VERSION),
+                    host.diagnostics());
+            if (host.body().get(Kinds.SWARM) instanceof Entries) {
+                EngineType.validateSwarmMember(engine, range(host, "options"), host.diagnostics());
+            }
+            return engine;
+        }
+    };
 
     private static Schema settingsWith(Attribute attribute) {
         List<Attribute> attributes = new ArrayList<>(SETTINGS.attributes());

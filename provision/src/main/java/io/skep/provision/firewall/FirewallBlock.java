@@ -1,6 +1,7 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The {@code firewall} block inside a host, and the resources that follow from it. */
-public final class FirewallBlock {
+public final class FirewallBlock implements NestedBlockType {
 
     static final String SSH_FROM = "ssh_from";
     static final String ALLOW = "allow";
@@ -44,7 +45,7 @@ public final class FirewallBlock {
     private static final Pattern WITH_PORT = Pattern.compile("(?:\\[.*]|[^:]*):(\\d{1,5})");
 
     /** The schema of the block. */
-    public static final Schema SCHEMA = Schema.of(Attribute.optional(
+    static final Schema SCHEMA = Schema.of(Attribute.optional(
                     SSH_FROM,
                     STRINGS,
                     "The addresses or CIDR blocks that may reach SSH and the engine's TLS port. Default: any."))
@@ -58,11 +59,24 @@ public final class FirewallBlock {
                             Attribute.optional(
                                     FROM, STRINGS, "The addresses or CIDR blocks that may reach them. Default: any.")));
 
-    private FirewallBlock() {}
+    @Override
+    public String name() {
+        return FirewallType.KIND;
+    }
 
-    /** Returns the resource for the firewall block of a host, and reports invalid settings. */
-    public static Resource resource(EvaluatedBlock host, Entries body) {
-        SourceRange range = host.sourceRanges().getOrDefault(FirewallType.KIND, host.range());
+    @Override
+    public Schema schema() {
+        return SCHEMA;
+    }
+
+    @Override
+    public Set<String> kinds() {
+        return Set.of(FirewallType.KIND, MemberType.KIND);
+    }
+
+    @Override
+    public Resource resource(EvaluatedBlock host, Entries body) {
+        SourceRange range = range(host);
         for (String problem : problems(body)) {
             host.diagnostics().error("Invalid firewall settings", host.address() + ": " + problem + ".", range);
         }

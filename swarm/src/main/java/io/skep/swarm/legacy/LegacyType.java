@@ -1,6 +1,8 @@
 package io.skep.swarm.legacy;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -36,6 +38,27 @@ public final class LegacyType implements ResourceType {
 
     /** The resource kind in addresses. */
     public static final String KIND = "legacy_swarm";
+
+    /** A host's {@code legacy_swarm} block. */
+    public static final NestedBlockType BLOCK = new NestedBlockType() {
+        @Override
+        public String name() {
+            return KIND;
+        }
+
+        @Override
+        public Schema schema() {
+            return LegacySchema.BLOCK;
+        }
+
+        @Override
+        public Resource resource(EvaluatedBlock host, Entries body) {
+            requireEngine(host, "Legacy swarm member has no engine", "a legacy swarm");
+            LegacyValidator.validate(host, body);
+            return LegacyType.resource(
+                    host.address(), body, host.dependencies(), range(host).toString());
+        }
+    };
 
     private static final Set<String> MANAGER_ATTRIBUTES =
             Set.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS);

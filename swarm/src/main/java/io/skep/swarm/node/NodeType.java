@@ -5,6 +5,9 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.NestedBlockType;
+import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -16,11 +19,13 @@ import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.drain.ActivateNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
@@ -49,6 +54,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -108,6 +114,36 @@ public final class NodeType implements ResourceType {
                             new Type.ListOf(new Type.Text(), false),
                             "Labels on the node that the topology does not set."))
             .withAttributes(BLOCK_SCHEMA.attributes());
+
+    /** A host's {@code swarm} block. */
+    public static final NestedBlockType BLOCK = new NestedBlockType() {
+        @Override
+        public String name() {
+            return Kinds.SWARM;
+        }
+
+        @Override
+        public Schema schema() {
+            return BLOCK_SCHEMA;
+        }
+
+        @Override
+        public String kind() {
+            return Kinds.NODE;
+        }
+
+        @Override
+        public Set<String> kinds() {
+            return Set.of(Kinds.NODE, NodeImagesType.KIND);
+        }
+
+        @Override
+        public Resource resource(EvaluatedBlock host, Entries body) {
+            requireEngine(host, "Swarm node has no engine", "the swarm");
+            SensitiveAttributes.reject(host, "swarm.role", body.get("role"));
+            return NodeType.resource(host.address(), body, range(host).toString());
+        }
+    };
 
     private final Function<Address, List<Step>> engineChecks;
 
