@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
 
   <name>skep</name>
-  <description>Houses Docker swarms: hosts, engines, clusters and services from one declarative topology.</description>
+  <description>Provisions Docker Swarm clusters from one declarative topology: hosts, engines, swarm and services.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -37,7 +37,7 @@
     <tests.excluded>lab,plugins,slow,apk</tests.excluded>
     <!-- How many test classes of a module run at once. -->
     <tests.forks>1C</tests.forks>
-    <!-- Most tests are over before the second compiler pays; ./dev soak lets it work. -->
+    <!-- Most tests end before the optimizing JIT compiler pays off. ./dev soak turns it on. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <tests.heap/>
 
@@ -150,7 +150,7 @@
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
       </dependency>
-      <!-- Compute Engine is spoken to in JSON over HTTP: without what only gRPC's own transports need. -->
+      <!-- The Compute Engine client uses JSON over HTTP, so gRPC's transports are excluded. -->
       <dependency>
         <groupId>com.google.cloud</groupId>
         <artifactId>google-cloud-compute</artifactId>
@@ -195,7 +195,7 @@
         <artifactId>proto-google-cloud-compute-v1</artifactId>
         <version>${google-cloud-compute.version}</version>
       </dependency>
-      <!-- These as google-cloud-compute has them. -->
+      <!-- The versions that google-cloud-compute uses. -->
       <dependency>
         <groupId>com.google.api</groupId>
         <artifactId>api-common</artifactId>
@@ -271,7 +271,7 @@
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
-      <!-- Without its annotations for a checker of nulls, which nothing needs when it runs. -->
+      <!-- Without its nullness annotations, which are not needed at run time. -->
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
@@ -380,7 +380,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- What every module uses. The dependency analysis below does not ask a module that has no test yet for them. -->
+  <!-- Dependencies of every module. The dependency analysis below accepts them in a module without tests. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -477,9 +477,9 @@
             <!-- "processing" would complain about every annotation that no processor claims. -->
             <arg>-Xlint:all,-processing</arg>
             <arg>-Werror</arg>
-            <!-- A short run spends more on linking a concatenation than on the concatenation. -->
+            <!-- In a short run, linking an invokedynamic concatenation costs more than it saves. -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- javac is over before its own second compiler pays. -->
+            <!-- javac ends before the optimizing JIT compiler pays off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
@@ -509,9 +509,9 @@
           <excludedGroups>${tests.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${tests.forks}</forkCount>
-          <!-- In the last module those that wait for hosts come first, and the others fill the time at the end. -->
+          <!-- In the last module, this starts the slow tests on real hosts first. -->
           <runOrder>alphabetical</runOrder>
-          <!-- Testcontainers reaches the engine's socket by native code. -->
+          <!-- Testcontainers uses native code to reach the engine's socket. -->
           <argLine>-XX:+UseSerialGC ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
@@ -575,7 +575,7 @@
       </build>
     </profile>
 
-    <!-- Everything that watches over the code; -Dquick leaves it out. -->
+    <!-- The build checks. -Dquick skips them. -->
     <profile>
       <id>guarded</id>
       <activation>
@@ -629,16 +629,16 @@
                 <configuration>
                   <failOnWarning>true</failOnWarning>
                   <ignoredUnusedDeclaredDependencies>
-                    <!-- The rooms are structure, not libraries: their borders are tested in cli. -->
+                    <!-- skep's own modules. ModuleBoundariesTest checks their dependencies. -->
                     <dependency>io.skep:*</dependency>
-                    <!-- Asked for by ELK when it runs; its own pom does not say so. -->
+                    <!-- ELK needs it at run time, but does not declare it. -->
                     <dependency>org.eclipse.xtext:org.eclipse.xtext.xbase.lib</dependency>
                     <!-- Loaded by name when an AWS profile needs them. -->
                     <dependency>software.amazon.awssdk:signin</dependency>
                     <dependency>software.amazon.awssdk:sso</dependency>
                     <dependency>software.amazon.awssdk:ssooidc</dependency>
                     <dependency>software.amazon.awssdk:sts</dependency>
-                    <!-- Found by jclouds when it runs. -->
+                    <!-- jclouds loads it at run time. -->
                     <dependency>org.apache.jclouds.provider:*</dependency>
                     <!-- Declared in every module, so that any stored record can fix its names with @JsonProperty. -->
                     <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
@@ -648,7 +648,7 @@
                     <dependency>org.assertj:assertj-core</dependency>
                   </ignoredUnusedDeclaredDependencies>
                   <ignoredNonTestScopedDependencies>
-                    <!-- The classes of Amazon's SDK that are used extend some of it. -->
+                    <!-- It has supertypes of the AWS SDK classes that skep uses. -->
                     <dependency>software.amazon.awssdk:utils</dependency>
                     <!-- Only the tests of cli use it, but test scope there would hide it from swarm at run time. -->
                     <dependency>com.networknt:json-schema-validator</dependency>
@@ -662,7 +662,7 @@
       </build>
     </profile>
 
-    <!-- In a folder of its own: a guarded build must not take over classes that no guard has seen. -->
+    <!-- Builds into its own directory, so that a full build never reuses unchecked classes. -->
     <profile>
       <id>quick</id>
       <activation>

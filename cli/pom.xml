@@ -10,7 +10,7 @@
 
   <artifactId>cli</artifactId>
   <name>skep cli</name>
-  <description>Words typed, words shown.</description>
+  <description>The command line: parses arguments and prints output.</description>
 
   <dependencies>
     <dependency>
@@ -75,7 +75,7 @@
       <groupId>org.eclipse.emf</groupId>
       <artifactId>org.eclipse.emf.common</artifactId>
     </dependency>
-    <!-- ELK asks for it when it runs, and its own pom does not say so. -->
+    <!-- ELK needs it at run time, but does not declare it. -->
     <dependency>
       <groupId>org.eclipse.xtext</groupId>
       <artifactId>org.eclipse.xtext.xbase.lib</artifactId>

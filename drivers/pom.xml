@@ -10,7 +10,7 @@
 
   <artifactId>drivers</artifactId>
   <name>skep drivers</name>
-  <description>Where hosts come from.</description>
+  <description>Creates, finds and destroys hosts.</description>
 
   <dependencies>
     <dependency>
@@ -33,7 +33,7 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <!-- For the contract that every driver's test extends; not there when skep runs. -->
+    <!-- For the contract that every driver's test extends. Not shipped. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -10,10 +10,10 @@
 
   <artifactId>plans</artifactId>
   <name>skep plans</name>
-  <description>Files, values, differences, order, journal and state.</description>
+  <description>Parses the topology, computes and executes plans, and stores the state.</description>
 
   <properties>
-    <!-- Small, so that hostile input which takes much memory fails its test. -->
+    <!-- A small heap, so that a test fails if hostile input uses too much memory. -->
     <tests.heap>-Xmx400m -Xmn100m</tests.heap>
   </properties>
 
@@ -46,7 +46,7 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
-    <!-- What annotates the PostgreSQL driver: javac reads the annotations of what it compiles against. -->
+    <!-- The PostgreSQL driver's annotations, which javac reads when it compiles against the driver. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
@@ -56,7 +56,7 @@
 
   <build>
     <plugins>
-      <!-- The language alone, for who wants to read HCL and nothing else: docs/reference/hcl-library.md. -->
+      <!-- The standalone HCL library: docs/reference/hcl-library.md. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

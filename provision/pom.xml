@@ -10,7 +10,7 @@
 
   <artifactId>provision</artifactId>
   <name>skep provision</name>
-  <description>What is done on one host over SSH.</description>
+  <description>Installs and configures Docker Engine on a host over SSH.</description>
 
   <properties>
     <!-- Generating an RSA key takes seconds without the optimizing compiler. -->

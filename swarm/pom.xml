@@ -10,7 +10,7 @@
 
   <artifactId>swarm</artifactId>
   <name>skep swarm</name>
-  <description>What is done to a cluster through the Engine API.</description>
+  <description>Manages the swarm and its objects through the Engine API.</description>
 
   <dependencies>
     <dependency>

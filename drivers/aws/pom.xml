@@ -11,10 +11,10 @@
 
   <artifactId>driver-aws</artifactId>
   <name>skep driver aws</name>
-  <description>Hosts that are instances of Amazon EC2, and the client of the S3 state backend.</description>
+  <description>Hosts on Amazon EC2, and the client of the S3 state backend.</description>
 
   <dependencies>
-    <!-- There when skep runs: the driver is loaded beside them. -->
+    <!-- Provided at run time by skep, which loads the driver. -->
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>plans</artifactId>

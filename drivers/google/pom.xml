@@ -14,7 +14,7 @@
   <description>Hosts on Google Compute Engine.</description>
 
   <dependencies>
-    <!-- There when the driver is loaded. -->
+    <!-- Provided at run time by skep, which loads the driver. -->
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>plans</artifactId>

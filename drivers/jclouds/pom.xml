@@ -11,14 +11,14 @@
 
   <artifactId>driver-jclouds</artifactId>
   <name>skep driver jclouds</name>
-  <description>Hosts of clouds that have no driver of their own, through Apache jclouds.</description>
+  <description>Hosts on clouds that have no driver of their own, through Apache jclouds.</description>
 
   <properties>
     <jclouds.version>2.7.0</jclouds.version>
   </properties>
 
   <dependencies>
-    <!-- There when skep runs: the driver is loaded beside them. -->
+    <!-- Provided at run time by skep, which loads the driver. -->
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>plans</artifactId>
@@ -76,7 +76,7 @@
       <version>${jclouds.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- For the imitation of Nova; skep's own is not seen by the driver. -->
+    <!-- For the mock Nova server. The driver cannot see skep's copy. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -90,7 +90,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Classes of jclouds bear an annotation that it does not ship. -->
+            <!-- jclouds classes have an annotation that jclouds does not ship. -->
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>

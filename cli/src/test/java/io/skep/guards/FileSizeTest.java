@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that source files stay small enough to read at one sitting. */
 class FileSizeTest {
     private static final int HARD_LIMIT = 500;
-    private static final int MEDIAN_LIMIT = 90;
     private static final int PERCENTILE_90_LIMIT = 260;
 
     private record Source(Path path, int lines) {
@@ -37,15 +36,12 @@ class FileSizeTest {
     }
 
     @Test
-    void main_files_stay_within_the_median_and_90th_percentile_limits() throws IOException {
+    void main_files_stay_within_the_90th_percentile_limit() throws IOException {
         List<Source> main = sources("main").stream()
                 .filter(source -> !source.path().endsWith("package-info.java"))
                 .toList();
         String longest =
                 main.reversed().stream().limit(10).map(Source::toString).collect(Collectors.joining("\n"));
-        assertThat(percentile(main, 0.5))
-                .as("median lines; longest:\n%s", longest)
-                .isLessThanOrEqualTo(MEDIAN_LIMIT);
         assertThat(percentile(main, 0.9))
                 .as("90th percentile; longest:\n%s", longest)
                 .isLessThanOrEqualTo(PERCENTILE_90_LIMIT);

@@ -20,6 +20,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,7 +139,7 @@ public record LoadedTopology(
             return "It declares no resources.";
         }
         StringJoiner list = new StringJoiner(", ", "It has ", ".");
-        counts.forEach((kind, count) -> list.add(count + " " + kind + (count == 1 ? "" : "s")));
+        counts.forEach((kind, count) -> list.add(Wording.count(count, kind)));
         return list.toString();
     }
 

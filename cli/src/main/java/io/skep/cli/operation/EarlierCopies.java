@@ -10,6 +10,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Masked;
@@ -49,7 +50,7 @@ final class EarlierCopies {
         return List.of(Diagnostic.warning(
                         "Earlier generations still hold sensitive values",
                         "They are in clear in the snapshots and journals of "
-                                + (serials.size() == 1 ? "generation " : "generations ") + names + " in "
+                                + Wording.plural(serials.size(), "generation") + " " + names + " in "
                                 + store.location()
                                 + ", until later runs replace those generations. They may also be in saved plans, logs of earlier runs, backups of the state, and old versions that the backend keeps.")
                 .withHint("Rotate the values. Run `" + session.skep().invocation()

@@ -4,6 +4,7 @@ import io.skep.cli.simulation.SimulatorDifference;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class RehearsalView {
         Stream.of(steps, services).filter(table -> !table.isEmpty()).forEach(table -> sections.add(table.render()));
         report.quorum()
                 .ifPresent(quorum -> sections.add("Lowest quorum margin: " + quorum.margin() + " (" + quorum.up()
-                        + " of " + quorum.managers() + (quorum.managers() == 1 ? " manager up" : " managers up")
+                        + " of " + Wording.count(quorum.managers(), "manager") + " up"
                         + (quorum.margin() < 0 ? ", no quorum)\n" : ")\n")));
         sections.add("Not reproduced:\n"
                 + generalDifferences(report).stream()
@@ -126,13 +127,8 @@ public final class RehearsalView {
     /** Returns one line for each difference. */
     static String differences(SortedMap<String, SortedSet<Address>> differences) {
         StringBuilder lines = new StringBuilder();
-        differences.forEach((text, addresses) -> lines.append("  - " + text + " ("
-                + addresses.stream()
-                        .limit(LISTED_ADDRESSES)
-                        .map(Address::toString)
-                        .collect(Collectors.joining(", "))
-                + (addresses.size() > LISTED_ADDRESSES ? " and " + (addresses.size() - LISTED_ADDRESSES) + " more" : "")
-                + ")\n"));
+        differences.forEach((text, addresses) ->
+                lines.append("  - " + text + " (" + Wording.list(addresses, LISTED_ADDRESSES) + ")\n"));
         return lines.toString();
     }
 

@@ -19,6 +19,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import java.io.PrintWriter;
 import java.util.List;
@@ -102,8 +103,7 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void account(String description, SortedSet<String> hosts) {
-        display.print((hosts.size() == 1 ? "1 new host" : hosts.size() + " new hosts") + " will be billed to "
-                + style.bold(description) + ".");
+        display.print(Wording.count(hosts.size(), "new host") + " will be billed to " + style.bold(description) + ".");
     }
 
     @Override

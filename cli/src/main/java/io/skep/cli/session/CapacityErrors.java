@@ -7,7 +7,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.CapacityShortage;
-import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,18 +47,9 @@ public final class CapacityErrors {
 
     private static Diagnostic toDiagnostic(List<Failure> failures, long plannedHosts) {
         CapacityShortage shortage = failures.getFirst().shortage().orElseThrow();
-        String summary = failures.size() + " of " + plannedHosts + (plannedHosts == 1 ? " host" : " hosts")
-                + " could not be created";
-        String listed = String.join(
-                ", ",
-                failures.stream()
-                        .map(Failure::address)
-                        .sorted()
-                        .limit(MAX_LISTED_HOSTS)
-                        .map(Address::toString)
-                        .toList());
-        int omitted = failures.size() - MAX_LISTED_HOSTS;
-        String hosts = omitted > 0 ? listed + " and " + omitted + " more" : listed;
+        String summary = failures.size() + " of " + Wording.count(plannedHosts, "host") + " could not be created";
+        String hosts =
+                Wording.list(failures.stream().map(Failure::address).sorted().toList(), MAX_LISTED_HOSTS);
         String providerMessage =
                 shortage.message().isEmpty() ? "" : " The cloud provider reported: " + shortage.message();
         return Diagnostic.error(

@@ -5,12 +5,12 @@ import io.skep.cli.context.VariableOptions;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.PlanOptions.Mode;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -20,8 +20,6 @@ import picocli.CommandLine.Option;
 public final class PlanningOptions {
     public static final String PRICES_DESCRIPTION =
             "Estimate the monthly cost of the hosts from the prices in this file.";
-
-    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w@%+=:,./-]+");
 
     @Mixin
     private final VariableOptions variables = new VariableOptions();
@@ -149,11 +147,6 @@ public final class PlanningOptions {
     }
 
     private static String joinQuoted(List<String> args) {
-        return args.stream().map(arg -> " " + shellQuote(arg)).collect(Collectors.joining());
-    }
-
-    /** Quotes an argument for the shell if necessary. */
-    private static String shellQuote(String arg) {
-        return SHELL_SAFE.matcher(arg).matches() ? arg : "'" + arg.replace("'", "'\\''") + "'";
+        return args.stream().map(arg -> " " + Command.quote(arg)).collect(Collectors.joining());
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.cli.simulation;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.simulated.SimulationStore;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -89,7 +89,7 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
             entries.forEach(
                     (key, value) -> text.append(key).append('\t').append(value).append('\n'));
             Files.writeString(compactedFile, text);
-            Files.move(compactedFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.moveIntoPlace(compactedFile, file);
         }
         return new FileOutputStream(file.toFile(), true);
     }

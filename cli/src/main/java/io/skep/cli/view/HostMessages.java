@@ -7,6 +7,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import io.skep.provision.doctor.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,9 +69,7 @@ public final class HostMessages {
             if (otherHosts.isEmpty()) {
                 return "";
             }
-            int listed = Math.min(otherHosts.size(), MAX_LISTED_HOSTS);
-            return separator + "The same applies to " + String.join(", ", otherHosts.subList(0, listed))
-                    + (listed < otherHosts.size() ? " and " + (otherHosts.size() - listed) + " more." : ".");
+            return separator + "The same applies to " + Wording.list(otherHosts, MAX_LISTED_HOSTS) + ".";
         }
     }
 

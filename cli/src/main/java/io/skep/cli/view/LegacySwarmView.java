@@ -1,6 +1,7 @@
 package io.skep.cli.view;
 
 import io.skep.cli.terminal.Table;
+import io.skep.plans.text.Wording;
 import io.skep.swarm.legacy.LegacyInfo;
 import io.skep.swarm.legacy.LegacyStatus;
 import java.util.List;
@@ -43,8 +44,7 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
 
     private static String renderPool(LegacyStatus manager, LegacyInfo info) {
         String heading = "\nThe manager on " + manager.host().label() + " reports: " + info.role() + ", strategy "
-                + info.strategy() + ", " + info.engines().size()
-                + (info.engines().size() == 1 ? " engine\n" : " engines\n");
+                + info.strategy() + ", " + Wording.count(info.engines().size(), "engine") + "\n";
         Table engines = new Table("ENGINE", "ADDRESS", "STATUS");
         info.engines().forEach(engine -> engines.addRow(engine.name(), engine.address(), engine.status()));
         return heading + (engines.isEmpty() ? "" : engines.render());

@@ -10,6 +10,7 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.ServiceStatus;
@@ -116,7 +117,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         if (tolerance <= 0) {
             return tolerance == 0 ? "cannot tolerate a manager failure" : "no quorum";
         }
-        return "can tolerate " + tolerance + (tolerance == 1 ? " manager failure" : " manager failures");
+        return "can tolerate " + Wording.count(tolerance, "manager failure");
     }
 
     private static String renderNodes(SwarmStatus swarm) {

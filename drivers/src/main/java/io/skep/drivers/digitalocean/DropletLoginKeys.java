@@ -2,8 +2,7 @@ package io.skep.drivers.digitalocean;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.skep.plans.text.Digests;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
@@ -60,12 +59,7 @@ record DropletLoginKeys(DigitalOceanClient client) {
 
     /** Returns the MD5 fingerprint, by which DigitalOcean identifies a key. */
     static String fingerprint(String publicKey) {
-        try {
-            byte[] blob = Base64.getDecoder().decode(publicKey.split(" ", 3)[1]);
-            return HexFormat.ofDelimiter(":")
-                    .formatHex(MessageDigest.getInstance("MD5").digest(blob));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support MD5", e);
-        }
+        byte[] blob = Base64.getDecoder().decode(publicKey.split(" ", 3)[1]);
+        return HexFormat.ofDelimiter(":").formatHex(Digests.of("MD5", blob));
     }
 }

@@ -13,6 +13,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -25,7 +26,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The result of asking each cloud, with read-only calls, whether it can create a plan's new hosts.
@@ -124,10 +124,8 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
     }
 
     private static Diagnostic toDiagnostic(Report report, SortedSet<String> hosts) {
-        String summary = report.summary()
-                + (hosts.size() == 1 ? " host " : " hosts ")
-                + hosts.stream().limit(MAX_NAMED_HOSTS).collect(Collectors.joining(", "))
-                + (hosts.size() > MAX_NAMED_HOSTS ? " and " + (hosts.size() - MAX_NAMED_HOSTS) + " more" : "");
+        String summary = report.summary() + " " + Wording.plural(hosts.size(), "host") + " "
+                + Wording.list(hosts, MAX_NAMED_HOSTS);
         return report.isError() ? Diagnostic.error(summary, report.text()) : Diagnostic.warning(summary, report.text());
     }
 }

@@ -2,6 +2,7 @@ package io.skep.drivers.lab;
 
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Site;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
@@ -9,14 +10,10 @@ import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -44,7 +41,7 @@ final class HostImage {
      */
     static String name(String suite, LabKernel kernel) {
         String kind = kernel == LabKernel.OWN ? suite + "-own" : suite;
-        return "skep-host:" + kind + "-" + hash(buildScript()).substring(0, 12);
+        return "skep-host:" + kind + "-" + Sha256.hex(buildScript()).substring(0, 12);
     }
 
     /**
@@ -88,8 +85,7 @@ final class HostImage {
         }
 
         String image() {
-            return parent + "-" + suffix + "-"
-                    + hash(dockerfile().getBytes(StandardCharsets.UTF_8)).substring(0, 4);
+            return parent + "-" + suffix + "-" + Sha256.hex(dockerfile()).substring(0, 4);
         }
     }
 
@@ -179,14 +175,6 @@ final class HostImage {
             return stream.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read host-image.sh", e);
-        }
-    }
-
-    private static String hash(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 }

@@ -4,12 +4,12 @@ import io.skep.drivers.LocalMutex;
 import io.skep.drivers.Site;
 import io.skep.drivers.vm.CloudImage;
 import io.skep.drivers.vm.Qcow2;
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Provides the base disks that host disks are cloned from. There is one per image, created once and shared by all of a
@@ -46,7 +46,7 @@ record TemplateDisk(VBoxManage vboxManage, Path cacheDirectory) {
                 Qcow2.convertToRaw(file, raw);
             }
             vboxManage.runChecked(VBoxCommands.convert(isQcow2 ? raw : file, temporary, image.id(site)));
-            Files.move(temporary, disk, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.moveIntoPlace(temporary, disk);
         } finally {
             Files.deleteIfExists(raw);
             Files.deleteIfExists(temporary);

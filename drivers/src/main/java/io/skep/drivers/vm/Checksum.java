@@ -1,15 +1,12 @@
 package io.skep.drivers.vm;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -42,27 +39,12 @@ record Checksum(String hex) {
     }
 
     boolean matches(Path file) {
-        MessageDigest digest = digest(hex.length() == 64 ? "SHA-256" : "SHA-512");
+
         try (InputStream content = Files.newInputStream(file)) {
-            byte[] buffer = new byte[1 << 20];
-            for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
-                digest.update(buffer, 0, read);
-            }
+            return Digests.hex(hex.length() == 64 ? "SHA-256" : "SHA-512", content)
+                    .equals(hex);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
-        }
-        return HexFormat.of().formatHex(digest.digest()).equals(hex);
-    }
-
-    static String hexDigest(String algorithm, String text) {
-        return HexFormat.of().formatHex(digest(algorithm).digest(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static MessageDigest digest(String algorithm) {
-        try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support " + algorithm, e);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.skep.drivers.vm;
 
 import io.skep.drivers.LocalMutex;
 import io.skep.drivers.Site;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.remote.RemoteException;
@@ -46,12 +47,11 @@ public record CloudImage(String source, Optional<String> checksum) {
             if (isRemote(source)) {
                 // Include the checksum: a file downloaded with another checksum, or with none, was never verified
                 // against this one.
-                return Checksum.hexDigest("SHA-256", source + checksum.orElse(""))
-                        .substring(0, 12);
+                return Sha256.hex(source + checksum.orElse("")).substring(0, 12);
             }
             Path file = requireLocalFile(site);
             String fingerprint = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
-            return Checksum.hexDigest("SHA-256", fingerprint).substring(0, 12);
+            return Sha256.hex(fingerprint).substring(0, 12);
         } catch (IOException e) {
             throw new UserError("Cannot read the image " + source + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package io.skep.drivers.vm;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,7 +40,7 @@ record Download(URI source, Path target, Consumer<String> progress) {
             discardPartial();
             throw new IOException("the downloaded file does not match its checksum");
         }
-        Files.move(partialFile(), target, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.moveIntoPlace(partialFile(), target);
         Files.deleteIfExists(etagFile());
     }
 

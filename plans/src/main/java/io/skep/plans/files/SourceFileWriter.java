@@ -1,5 +1,6 @@
 package io.skep.plans.files;
 
+import io.skep.plans.core.format.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -29,7 +29,7 @@ public final class SourceFileWriter {
             try {
                 writeAndSync(temporary, text);
                 copyOwnerAndPermissions(file, temporary);
-                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.moveIntoPlace(temporary, file);
             } finally {
                 Files.deleteIfExists(temporary);
             }

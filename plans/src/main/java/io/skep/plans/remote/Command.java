@@ -88,8 +88,14 @@ public record Command(String line, boolean mutates, Optional<byte[]> input, Dura
                 Stream.of(timeout, next.timeout).max(Duration::compareTo).orElse(timeout));
     }
 
-    private static String quote(String arg) {
-        return !arg.isEmpty() && arg.chars().allMatch(Command::isSafe) ? arg : "'" + arg.replace("'", "'\\''") + "'";
+    /** Quotes an argument for a POSIX shell, unless it is safe as it is. */
+    public static String quote(String arg) {
+        return !arg.isEmpty() && arg.chars().allMatch(Command::isSafe) ? arg : singleQuote(arg);
+    }
+
+    /** Puts text in single quotes for a POSIX shell, whatever it contains. */
+    public static String singleQuote(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static boolean isSafe(int character) {

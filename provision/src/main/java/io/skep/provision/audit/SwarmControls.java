@@ -1,5 +1,6 @@
 package io.skep.provision.audit;
 
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
@@ -87,7 +88,7 @@ final class SwarmControls {
         long managers = Values.longOf(facts.info(), "managers").orElse(0L);
         return ControlResult.of(
                 managers % 2 == 1 && managers <= MAX_MANAGERS,
-                managers + (managers == 1 ? " manager" : " managers") + ", fault tolerance " + (managers - 1) / 2);
+                Wording.count(managers, "manager") + ", fault tolerance " + (managers - 1) / 2);
     }
 
     private static ControlResult checkListenAddress(AuditFacts facts) {

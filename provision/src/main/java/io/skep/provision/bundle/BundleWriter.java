@@ -1,12 +1,12 @@
 package io.skep.provision.bundle;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.provision.archive.ImageArchive.Image;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class BundleWriter implements AutoCloseable {
         startEntry(BundleManifest.PATH);
         zip.write(manifest.toJson());
         zip.close();
-        Files.move(temporaryFile, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.moveIntoPlace(temporaryFile, file);
         return manifest;
     }
 

@@ -1,13 +1,12 @@
 package io.skep.provision.bundle;
 
+import io.skep.plans.text.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -25,12 +24,10 @@ public record FileDigest(long size, String sha256) {
     /** Copies a file to a stream and returns its digest. */
     static FileDigest copyAndDigest(Path file, OutputStream out) throws IOException {
         try (InputStream content = Files.newInputStream(file);
-                DigestInputStream digest = new DigestInputStream(content, MessageDigest.getInstance("SHA-256"))) {
+                DigestInputStream digest = new DigestInputStream(content, Digests.start("SHA-256"))) {
             long size = digest.transferTo(out);
             return new FileDigest(
                     size, HexFormat.of().formatHex(digest.getMessageDigest().digest()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime must support SHA-256", e);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.provision.engine.preflight.EnginePreflight;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,10 +118,6 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Repor
     }
 
     private static String formatHosts(SortedSet<Address> hosts) {
-        List<String> names = hosts.stream().map(Address::label).toList();
-        return names.size() <= MAX_LISTED_HOSTS
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MAX_LISTED_HOSTS)) + " and " + (names.size() - MAX_LISTED_HOSTS)
-                        + " more";
+        return Wording.list(hosts.stream().map(Address::label).toList(), MAX_LISTED_HOSTS);
     }
 }

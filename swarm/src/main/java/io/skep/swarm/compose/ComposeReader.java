@@ -5,6 +5,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.UserFiles;
+import io.skep.plans.text.Wording;
 import io.skep.plans.topology.Beside;
 import io.skep.swarm.compose.yaml.ComposeYamlReader;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
@@ -177,7 +178,7 @@ public final class ComposeReader {
             String more = lines.size() > MAX_LISTED_LINES ? " and more" : "";
             diagnostics.add(Diagnostic.warning(
                     summary,
-                    path + (lines.size() == 1 ? ", line " : ", lines ") + numbers + more + ": " + detail,
+                    path + ", " + Wording.plural(lines.size(), "line") + " " + numbers + more + ": " + detail,
                     location));
         }
     }

@@ -1,5 +1,6 @@
 package io.skep.swarm.fake;
 
+import io.skep.plans.text.Wording;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.Base64;
 import java.util.List;
@@ -234,7 +235,7 @@ final class FakeObjects {
         return users.isEmpty()
                 ? Optional.empty()
                 : Optional.of(FakeResponse.invalid(singular(kind) + " '" + FakeStore.nameOf(object)
-                        + "' is in use by the following " + (users.size() == 1 ? "service: " : "services: ")
+                        + "' is in use by the following " + Wording.plural(users.size(), "service") + ": "
                         + String.join(", ", users)));
     }
 

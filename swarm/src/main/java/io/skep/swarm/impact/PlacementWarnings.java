@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.impact.ServiceImpact.Effect;
 import io.skep.swarm.manager.Managers;
@@ -13,7 +14,6 @@ import io.skep.swarm.service.placement.LocalVolumes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Warns before a plan parts a service from its data or leaves its tasks without a node, and gives the plan the {@link
@@ -95,10 +95,6 @@ public final class PlacementWarnings implements OrderRule {
     }
 
     private static String names(List<PlannedNode> nodes) {
-        String listed = nodes.stream()
-                .limit(MAX_NAMES)
-                .map(node -> node.address().label())
-                .collect(Collectors.joining(", "));
-        return nodes.size() <= MAX_NAMES ? listed : listed + " and " + (nodes.size() - MAX_NAMES) + " more";
+        return Wording.list(nodes.stream().map(node -> node.address().label()).toList(), MAX_NAMES);
     }
 }

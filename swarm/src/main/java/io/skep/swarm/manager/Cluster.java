@@ -5,12 +5,11 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Digests;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -72,13 +71,9 @@ public final class Cluster {
      * to 50 characters.
      */
     public static String digest(String trustRoot) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(trustRoot.getBytes(StandardCharsets.UTF_8));
-            String digits = new BigInteger(1, hash).toString(36);
-            return "0".repeat(50 - digits.length()) + digits;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] hash = Digests.of("SHA-256", trustRoot.getBytes(StandardCharsets.UTF_8));
+        String digits = new BigInteger(1, hash).toString(36);
+        return "0".repeat(50 - digits.length()) + digits;
     }
 
     public static String rootCertificate(JsonNode cluster) {

@@ -7,6 +7,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
@@ -123,14 +124,13 @@ public record BackupSource(
     /** Fails unless the swarm survives stopping this manager for the backup, or the user has accepted the loss of quorum. */
     public void requireSafeToStop(boolean acceptQuorumLoss, String program) {
         if (managerCount < 3 && !acceptQuorumLoss) {
-            throw new UserError("The swarm has " + managerCount + (managerCount == 1 ? " manager" : " managers")
+            throw new UserError("The swarm has " + Wording.count(managerCount, "manager")
                     + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node."
                     + " To back up anyway, run `" + program + " swarm backup -without-majority`.");
         }
         if (managerCount < 3 && metadata.autolocked()) {
-            throw new UserError(
-                    "The swarm is autolocked and has " + managerCount + (managerCount == 1 ? " manager" : " managers")
-                            + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
+            throw new UserError("The swarm is autolocked and has " + Wording.count(managerCount, "manager")
+                    + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
         }
     }
 

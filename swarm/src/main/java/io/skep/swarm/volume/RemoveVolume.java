@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
@@ -71,6 +72,6 @@ public record RemoveVolume(Address address) implements Step {
 
     private static String formatNodeCount(ObjectNode volume) {
         int count = volume.path("ClusterVolume").path("PublishStatus").size();
-        return count == 1 ? "1 node" : count + " nodes";
+        return Wording.count(count, "node");
     }
 }

@@ -5,6 +5,7 @@ import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.OutputOptions;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.apply.ParallelExec;
+import io.skep.plans.text.Wording;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -69,8 +70,8 @@ interface ExecReporter {
         public void reportHostResults(List<ParallelExec.ExecResult> results) {
             List<ParallelExec.ExecResult> failed =
                     results.stream().filter(result -> !result.isSuccess()).toList();
-            err.println("Succeeded on " + (results.size() - failed.size()) + " of " + results.size()
-                    + (results.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
+            err.println("Succeeded on " + (results.size() - failed.size()) + " of "
+                    + Wording.count(results.size(), "host") + "." + (failed.isEmpty() ? "" : " Failed on:"));
             failed.forEach(result -> err.println("  " + result.host().label() + ": " + result.describe()));
             err.flush();
         }

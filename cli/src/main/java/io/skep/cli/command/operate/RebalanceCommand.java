@@ -11,6 +11,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
 import io.skep.swarm.service.RebalanceOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +72,7 @@ public final class RebalanceCommand implements Callable<Integer> {
         }
         Optional<ExitCode> failure = runner.execute(operation.steps(state.get()), resume);
         if (failure.isEmpty()) {
-            runner.print("\nRebalanced " + operation.uneven().size()
-                    + (operation.uneven().size() == 1 ? " service." : " services."));
+            runner.print("\nRebalanced " + Wording.count(operation.uneven().size(), "service") + ".");
         }
         return failure.orElse(ExitCode.SUCCESS);
     }

@@ -17,6 +17,7 @@ import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.SalvageResult;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.Wording;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -173,7 +174,7 @@ public final class OrphansCommand implements Callable<Integer> {
         }
         Optional<ExitCode> failure = runner.execute(plan.get(), lostStore::applyTo, resume);
         if (failure.isEmpty()) {
-            runner.print("\nDestroyed " + targets.size() + (targets.size() == 1 ? " host." : " hosts."));
+            runner.print("\nDestroyed " + Wording.count(targets.size(), "host") + ".");
         }
         return failure.orElse(ExitCode.SUCCESS);
     }

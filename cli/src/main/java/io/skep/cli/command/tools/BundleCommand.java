@@ -8,6 +8,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
+import io.skep.plans.text.Wording;
 import io.skep.provision.bundle.BundleBuilder;
 import io.skep.provision.bundle.BundleBuilder.EngineSelection;
 import io.skep.provision.bundle.BundleManifest;
@@ -92,7 +93,7 @@ public final class BundleCommand implements Callable<Integer> {
                                 .map(part -> "the engine from " + part.name())
                                 .orElse("no engine"),
                         manifest.images().size(),
-                        manifest.images().size() == 1 ? "image" : "images",
+                        Wording.plural(manifest.images().size(), "image"),
                         manifest.architecture().dockerName()));
         return ExitCode.SUCCESS.number();
     }

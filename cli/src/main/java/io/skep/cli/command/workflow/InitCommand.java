@@ -12,6 +12,7 @@ import io.skep.drivers.generic.sshconfig.LocalUser;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.text.UserFiles;
+import io.skep.plans.text.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,8 +153,8 @@ public final class InitCommand implements Callable<Integer> {
                 ? requestedManagerCount
                 : hosts.size() < DEFAULT_MANAGER_COUNT ? 1 : DEFAULT_MANAGER_COUNT;
         if (managerCount > hosts.size()) {
-            throw new UserError("Cannot choose " + managerCount + " managers from only " + hosts.size()
-                    + (hosts.size() == 1 ? " host." : " hosts."));
+            throw new UserError("Cannot choose " + managerCount + " managers from only "
+                    + Wording.count(hosts.size(), "host") + ".");
         }
         return hosts.subList(0, managerCount);
     }
@@ -202,8 +203,8 @@ public final class InitCommand implements Callable<Integer> {
 
     private void printSummary(List<InventoryHost> hosts, int managerCount, List<String> notes) {
         StringBuilder text = new StringBuilder("Wrote ").append(outputFile);
-        text.append(": ").append(hosts.size()).append(hosts.size() == 1 ? " host, including " : " hosts, including ");
-        text.append(managerCount).append(managerCount == 1 ? " manager.\n" : " managers.\n");
+        text.append(": " + Wording.count(hosts.size(), "host") + ", including " + Wording.count(managerCount, "manager")
+                + ".\n");
         notes.forEach(note -> text.append("  ").append(note).append('\n'));
         text.append(
                 "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");

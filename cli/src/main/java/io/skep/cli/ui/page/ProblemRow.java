@@ -6,6 +6,7 @@ import io.skep.cli.ui.watch.FleetReadings;
 import io.skep.cli.ui.watch.StateReading;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.text.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +76,7 @@ record ProblemRow(
 
     private static ProblemRow of(List<Problem> group, String invocation) {
         Problem first = group.getFirst();
-        String hosts = group.stream().limit(MAX_NAMES).map(Problem::host).collect(Collectors.joining(", "))
-                + (group.size() > MAX_NAMES ? " and " + (group.size() - MAX_NAMES) + " more" : "");
+        String hosts = Wording.list(group.stream().map(Problem::host).toList(), MAX_NAMES);
         return new ProblemRow(
                 Tone.of(first.severity()),
                 first.check(),

@@ -2,6 +2,7 @@ package io.skep.cli.view.diff;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
+import io.skep.plans.text.Wording;
 import java.util.List;
 
 /** Renders diff rows with the symbols in their own column and the {@code =} signs aligned. */
@@ -39,10 +40,7 @@ public final class DiffRowRenderer {
                 case DiffRow.Line(String symbol, String text) ->
                     writeLine(column, symbol, ControlCharacters.escape(text));
                 case DiffRow.Hidden(int count, String noun) ->
-                    writeLine(
-                            column,
-                            " ",
-                            style.faint("# (" + count + " unchanged " + noun + (count == 1 ? "" : "s") + " hidden)"));
+                    writeLine(column, " ", style.faint("# (" + Wording.count(count, "unchanged " + noun) + " hidden)"));
                 case DiffRow.Group group -> {
                     writeLine(
                             column,

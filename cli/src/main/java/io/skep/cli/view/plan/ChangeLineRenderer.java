@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -70,9 +71,6 @@ final class ChangeLineRenderer {
                 .map(ChangeLineRenderer::attributeName)
                 .distinct()
                 .toList();
-        String listedNames = String.join(", ", names.subList(0, Math.min(MAX_ATTRIBUTE_NAMES, names.size())));
-        return names.size() > MAX_ATTRIBUTE_NAMES
-                ? listedNames + " and " + (names.size() - MAX_ATTRIBUTE_NAMES) + " more"
-                : listedNames;
+        return Wording.list(names, MAX_ATTRIBUTE_NAMES);
     }
 }

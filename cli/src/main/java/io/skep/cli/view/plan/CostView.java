@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Table;
 import io.skep.drivers.price.FleetCost;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -61,13 +62,10 @@ public final class CostView {
         if (hosts.isEmpty()) {
             return "";
         }
-        List<String> listed = hosts.entrySet().stream()
-                .limit(MAX_LISTED_HOSTS)
+        List<String> reasons = hosts.entrySet().stream()
                 .map(host -> host.getKey() + " (" + host.getValue() + ")")
                 .toList();
-        int omitted = hosts.size() - listed.size();
-        return "\nNot included because no price is listed: " + String.join(", ", listed)
-                + (omitted == 0 ? "" : " and " + omitted + " more") + ".\n";
+        return "\nNot included because no price is listed: " + Wording.list(reasons, MAX_LISTED_HOSTS) + ".\n";
     }
 
     private static String formatAmount(BigDecimal exact) {

@@ -3,6 +3,7 @@ package io.skep.cli.view.plan;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hook.RunHook;
+import io.skep.plans.text.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,9 +43,7 @@ public final class HookRunsView {
                         .computeIfAbsent(run.hook() + " runs on " + run.event(), _ -> new ArrayList<>())
                         .add(run.address().label()));
         List<String> lines = new ArrayList<>();
-        hostsByHook.forEach((hook, hosts) -> lines.add(hook + " for "
-                + String.join(", ", hosts.subList(0, Math.min(hosts.size(), limit)))
-                + (hosts.size() > limit ? " and " + (hosts.size() - limit) + " more" : "")));
+        hostsByHook.forEach((hook, hosts) -> lines.add(hook + " for " + Wording.list(hosts, limit)));
         return lines.stream().map(ControlCharacters::escapeName).toList();
     }
 }

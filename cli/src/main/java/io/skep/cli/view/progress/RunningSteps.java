@@ -4,6 +4,7 @@ import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.text.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ final class RunningSteps {
 
     /** Returns the progress of a running refresh, such as {@code Refreshing 11 resources, 4 done [3s]}. */
     String refreshProgress(Instant now) {
-        return "Refreshing " + resourceCount(refreshesStarted) + ", " + refreshesFinished + " done ["
+        return "Refreshing " + Wording.count(refreshesStarted, "resource") + ", " + refreshesFinished + " done ["
                 + DurationFormat.elapsed(refreshDuration(now)) + "]";
     }
 
@@ -90,7 +91,7 @@ final class RunningSteps {
         if (refreshesFinished == 0 || isRefreshing()) {
             return Optional.empty();
         }
-        String line = "Refreshed " + resourceCount(refreshesFinished) + " in "
+        String line = "Refreshed " + Wording.count(refreshesFinished, "resource") + " in "
                 + DurationFormat.total(refreshDuration(now)) + ".";
         refreshesStarted = 0;
         refreshesFinished = 0;
@@ -100,9 +101,5 @@ final class RunningSteps {
 
     private Duration refreshDuration(Instant now) {
         return refreshStartedAt.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
-    }
-
-    private static String resourceCount(int count) {
-        return count + (count == 1 ? " resource" : " resources");
     }
 }

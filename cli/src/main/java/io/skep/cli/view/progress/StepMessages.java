@@ -6,6 +6,7 @@ import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.text.Wording;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -51,7 +52,7 @@ final class StepMessages {
     }
 
     String stopping(Event.Stopping event) {
-        String running = event.runningSteps() == 1 ? "1 running step" : event.runningSteps() + " running steps";
+        String running = Wording.count(event.runningSteps(), "running step");
         return style.bold("Stopping.") + " Waiting for " + running + " to finish. "
                 + "No new steps will start, and steps that are only waiting are canceled. "
                 + "Press Ctrl-C again to abort the running steps.";

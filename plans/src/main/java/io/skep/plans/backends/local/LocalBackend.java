@@ -11,7 +11,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -143,11 +142,7 @@ public final class LocalBackend implements Backend {
     private void replace(String name, byte[] content, boolean durable) {
         Path file = directory.resolve(name);
         try {
-            Files.move(
-                    writeTempFile(name, content, durable),
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.moveIntoPlace(writeTempFile(name, content, durable), file);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }

@@ -17,6 +17,7 @@ import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -87,10 +88,9 @@ final class StalePlanCheck {
             }
         });
         if (!changed.isEmpty()) {
-            String suffix = changed.size() > MAX_LISTED ? " and " + (changed.size() - MAX_LISTED) + " more" : "";
             throw new StalePlanException(
                     "The plan is stale: "
-                            + String.join(", ", changed.subList(0, Math.min(MAX_LISTED, changed.size()))) + suffix
+                            + Wording.list(changed, MAX_LISTED)
                             + " changed after it was created. Nothing was applied.",
                     NextStep.skep("plan"));
         }

@@ -1,11 +1,8 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.ValuePrinter;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.SortedMap;
 
 /**
@@ -20,13 +17,7 @@ public final class TopologyDigest {
         StringBuilder input = new StringBuilder();
         sources.forEach((name, text) -> append(input, "source", name, text));
         variables.forEach((name, value) -> append(input, "variable", name, ValuePrinter.print(value)));
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(input.toString().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-        }
+        return Sha256.hex(input.toString());
     }
 
     private static void append(StringBuilder input, String category, String name, String text) {

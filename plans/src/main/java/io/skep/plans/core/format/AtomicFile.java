@@ -31,11 +31,19 @@ public final class AtomicFile {
                 stream.write(content);
                 stream.getFD().sync();
             }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            moveIntoPlace(temporary, file);
             syncParentDirectory(file);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Renames a finished file over its target in one step, for content that {@link #write} cannot take. It syncs
+     * nothing: a caller whose file must survive a power cut syncs the file before, and the directory after.
+     */
+    public static void moveIntoPlace(Path temporary, Path target) throws IOException {
+        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /**

@@ -1,12 +1,9 @@
 package io.skep.plans.core.format;
 
+import io.skep.plans.text.Digests;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
 
 /** Computes SHA-256 digests in hexadecimal. */
 public final class Sha256 {
@@ -15,21 +12,16 @@ public final class Sha256 {
 
     /** Returns the digest as 64 lowercase hex digits. */
     public static String hex(byte[] bytes) {
-        return HexFormat.of().formatHex(newDigest().digest(bytes));
+        return Digests.hex("SHA-256", bytes);
+    }
+
+    /** Returns the digest of text in UTF-8 as 64 lowercase hex digits. */
+    public static String hex(String text) {
+        return hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the digest of the rest of a stream as 64 lowercase hex digits. */
     public static String hex(InputStream in) throws IOException {
-        MessageDigest digest = newDigest();
-        in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-        return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform supports SHA-256", e);
-        }
+        return Digests.hex("SHA-256", in);
     }
 }

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +129,7 @@ public record KeyDirectory(Path path) {
             }
             GeneratedKeys.keepOutOfGit(path);
             AtomicFile.write(temporary, content.getBytes(StandardCharsets.UTF_8));
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.moveIntoPlace(temporary, file);
             AtomicFile.syncParentDirectory(file);
         } catch (IOException e) {
             throw failure("write", file, e);

@@ -1,12 +1,12 @@
 package io.skep.plans.core.workspace;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -80,11 +80,7 @@ public record Workspace(String name, Path skepDirectory) {
             Files.createDirectories(directory());
             Path temporary = Files.createTempFile(skepDirectory, "workspace", ".new");
             Files.writeString(temporary, name + "\n");
-            Files.move(
-                    temporary,
-                    skepDirectory.resolve("workspace"),
-                    StandardCopyOption.REPLACE_EXISTING,
-                    StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.moveIntoPlace(temporary, skepDirectory.resolve("workspace"));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot select workspace " + name, e);
         }

@@ -4,6 +4,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.FunctionCall;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Function;
@@ -157,7 +158,7 @@ final class CallEvaluator {
             throw EvaluationFailures.withoutValues(
                     "Wrong number of function arguments",
                     "The function \"" + call.name() + "\" takes "
-                            + (expected == 1 ? "1 argument" : expected + " arguments") + ", but the call has "
+                            + Wording.count(expected, "argument") + ", but the call has "
                             + call.arguments().size()
                             + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
                     call.range());

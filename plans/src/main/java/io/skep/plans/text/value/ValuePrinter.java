@@ -1,5 +1,6 @@
 package io.skep.plans.text.value;
 
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Later;
@@ -115,15 +116,11 @@ public final class ValuePrinter {
 
     private static String describeSize(Value value) {
         return switch (value) {
-            case Items(var items) -> "a list with " + pluralize(items.size(), "element");
-            case Value.Unique(var members) -> "a set with " + pluralize(members.size(), "element");
-            case Entries(var entries) -> "an object with " + pluralize(entries.size(), "attribute");
+            case Items(var items) -> "a list with " + Wording.count(items.size(), "element");
+            case Value.Unique(var members) -> "a set with " + Wording.count(members.size(), "element");
+            case Entries(var entries) -> "an object with " + Wording.count(entries.size(), "attribute");
             case Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Later _, Secret _, Masked _ -> print(value);
         };
-    }
-
-    private static String pluralize(int count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** Estimates the number of nested elements, stopping once it exceeds the limit so that huge values stay cheap. */

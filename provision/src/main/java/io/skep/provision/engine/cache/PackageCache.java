@@ -1,5 +1,6 @@
 package io.skep.provision.engine.cache;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.provision.bundle.FileDigest;
 import io.skep.provision.engine.cache.PendingDownloads.PackageFile;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ record PackageCache(Path directory, Instant now) {
                 throw new IOException(file.name() + " does not have the checksum that the package index lists");
             }
             Files.setLastModifiedTime(partial, FileTime.from(now));
-            Files.move(partial, directory.resolve(file.sha256()), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.moveIntoPlace(partial, directory.resolve(file.sha256()));
         } finally {
             Files.deleteIfExists(partial);
         }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.remote.Command;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,8 +24,8 @@ final class ServiceExports {
         return variables.isEmpty()
                 ? ""
                 : variables.entrySet().stream()
-                        .map(variable -> "export " + variable.getKey() + "='"
-                                + variable.getValue().replace("'", "'\\''") + "'\n")
+                        .map(variable ->
+                                "export " + variable.getKey() + "=" + Command.singleQuote(variable.getValue()) + "\n")
                         .collect(Collectors.joining("", HEADER, ""));
     }
 

@@ -1,7 +1,6 @@
 package io.skep.provision.ssh.auth;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.skep.plans.text.Digests;
 import java.util.Base64;
 
 /** Computes and compares SHA-256 fingerprints of public keys, in the format of {@code ssh-keygen -l}. */
@@ -11,12 +10,7 @@ final class Fingerprint {
 
     /** Returns the {@code SHA256:...} fingerprint of a key in wire format (RFC 4253, section 6.6). */
     static String of(byte[] blob) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(blob);
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
-        }
+        return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(Digests.of("SHA-256", blob));
     }
 
     /** Returns whether two fingerprints are equal, ignoring the {@code SHA256:} prefix and base64 padding. */

@@ -1,6 +1,7 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -134,6 +135,6 @@ public record LocalVolumes(List<String> names) {
                 names.stream().filter(name -> name.startsWith("/") == paths).toList();
         return listed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(noun + (listed.size() == 1 ? " \"" : "s \"") + String.join("\", \"", listed) + "\"");
+                : Optional.of(Wording.plural(listed.size(), noun) + " \"" + String.join("\", \"", listed) + "\"");
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.placement;
 
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -49,7 +50,7 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
 
         /** Returns the scheduler's own words for this obstacle on so many nodes. */
         public String explain(long nodes) {
-            return message.replace("%s", nodes + (nodes == 1 ? " node" : " nodes"));
+            return message.replace("%s", Wording.count(nodes, "node"));
         }
     }
 

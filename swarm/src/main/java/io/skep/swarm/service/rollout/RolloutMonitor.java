@@ -1,6 +1,7 @@
 package io.skep.swarm.service.rollout;
 
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
@@ -117,9 +118,9 @@ final class RolloutMonitor {
         long count = failedTasksByCause.values().stream().mapToLong(Set::size).sum();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("service " + service + " converged, but " + count
-                        + (count == 1 ? " new task" : " new tasks") + " failed during the rollout ("
-                        + failureMessages.get(failedTasksByCause.firstKey()) + "). Run: skep logs " + service);
+                : Optional.of("service " + service + " converged, but " + Wording.count(count, "new task")
+                        + " failed during the rollout (" + failureMessages.get(failedTasksByCause.firstKey())
+                        + "). Run: skep logs " + service);
     }
 
     private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {
@@ -238,8 +239,7 @@ final class RolloutMonitor {
                     .forEach(task -> states.add(snapshot.describeTask(service, task) + ": " + task.state()));
             reasons.addAll(states);
         }
-        String more = reasons.size() > MAX_REASONS ? " and " + (reasons.size() - MAX_REASONS) + " more" : "";
-        String details = reasons.stream().limit(MAX_REASONS).collect(Collectors.joining("; "));
+        String details = Wording.list(reasons, MAX_REASONS, "; ");
         String summary = job
                 ? "Job " + service + " did not finish because " + cause + ": " + snapshot.completedCount() + " of "
                         + snapshot.desiredCount() + " tasks are complete"
@@ -249,7 +249,7 @@ final class RolloutMonitor {
                                 ? " tasks are running"
                                 : " updated tasks are running, plus " + snapshot.outdated()
                                         + " of the previous version");
-        return new RolloutStatus.Failed(summary + (details.isEmpty() ? "" : ". " + details + more), outcome);
+        return new RolloutStatus.Failed(summary + (details.isEmpty() ? "" : ". " + details), outcome);
     }
 
     /**

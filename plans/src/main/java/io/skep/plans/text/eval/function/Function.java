@@ -1,6 +1,7 @@
 package io.skep.plans.text.eval.function;
 
 import io.skep.plans.hcl.codec.OperandException;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ public final class Function {
                     "Not enough function arguments",
                     "The function \"" + name + "\" requires "
                             + (variadicParameter == null && requiredCount == parameters.size() ? "" : "at least ")
-                            + describeArgumentCount(requiredCount) + ", but the call has " + actualCount
+                            + Wording.count(requiredCount, "argument") + ", but the call has " + actualCount
                             + ". The first missing argument is \""
                             + parameters.get(actualCount).name() + "\".");
         }
@@ -122,11 +123,7 @@ public final class Function {
                     parameters.size(),
                     "Too many function arguments",
                     "The function \"" + name + "\" takes " + (requiredCount == parameters.size() ? "" : "at most ")
-                            + describeArgumentCount(parameters.size()) + ", but the call has " + actualCount + ".");
+                            + Wording.count(parameters.size(), "argument") + ", but the call has " + actualCount + ".");
         }
-    }
-
-    private static String describeArgumentCount(int count) {
-        return count == 1 ? "1 argument" : count + " arguments";
     }
 }

@@ -2,14 +2,12 @@ package io.skep.plans.text.eval.function;
 
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.text.Digests;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -43,23 +41,15 @@ final class HashFunctions {
     private HashFunctions() {}
 
     static Value hexDigest(String algorithm, byte[] bytes) {
-        return new Text(HexFormat.of().formatHex(digest(algorithm, bytes)));
+        return new Text(Digests.hex(algorithm, bytes));
     }
 
     static Value base64Digest(String algorithm, byte[] bytes) {
-        return new Text(Base64.getEncoder().encodeToString(digest(algorithm, bytes)));
+        return new Text(Base64.getEncoder().encodeToString(Digests.of(algorithm, bytes)));
     }
 
     private static byte[] utf8Bytes(FunctionArguments args) {
         return args.text(0).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static byte[] digest(String algorithm, byte[] bytes) {
-        try {
-            return MessageDigest.getInstance(algorithm).digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support " + algorithm, e);
-        }
     }
 
     private static Value uuidV5(FunctionArguments args) {
@@ -69,7 +59,7 @@ final class HashFunctions {
                 .putLong(namespace.getMostSignificantBits())
                 .putLong(namespace.getLeastSignificantBits())
                 .put(name);
-        ByteBuffer digest = ByteBuffer.wrap(digest("SHA-1", input.array()));
+        ByteBuffer digest = ByteBuffer.wrap(Digests.of("SHA-1", input.array()));
         long highBits = (digest.getLong() & ~0xF000L) | 0x5000L;
         long lowBits = (digest.getLong() & 0x3FFFFFFFFFFFFFFFL) | 0x8000000000000000L;
         return new Text(new UUID(highBits, lowBits).toString());
