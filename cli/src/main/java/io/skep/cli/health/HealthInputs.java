@@ -80,7 +80,8 @@ public record HealthInputs(
                 || cluster.stream()
                         .flatMap(reading -> reading.probes().values().stream())
                         .flatMap(probe -> probe.membership().stream())
-                        .anyMatch(membership -> membership.isLocked() || Autolock.isEnabled(membership));
+                        .anyMatch(membership ->
+                                membership.isLocked() || membership.cluster().isAutolocked());
     }
 
     static boolean isCreated(State state, Address address) {

@@ -103,7 +103,7 @@ public final class ContractSwarm {
 
     /** Returns what an engine says about its own membership. */
     JsonNode info(String host) throws Exception {
-        return engine(host).info().path("Swarm");
+        return engine(host).info().json().path("Swarm");
     }
 
     String nodeId(String host) {

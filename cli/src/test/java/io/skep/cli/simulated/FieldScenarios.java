@@ -9,7 +9,7 @@ import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.build.BuilderSetup;
-import io.skep.swarm.node.NodeType;
+import io.skep.swarm.manager.NodeSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -106,7 +106,7 @@ public abstract class FieldScenarios {
 
     /** Tests the fields of a node on a third host, one round at a time. */
     protected final void verifyNodeFields() throws IOException {
-        for (List<FieldSample> round : rounds(samples("node", NodeType.BLOCK_SCHEMA))) {
+        for (List<FieldSample> round : rounds(samples("node", NodeSpec.SCHEMA))) {
             verifyRound(round, Map.of("role", "\"worker\""), """
                     host "three" {
                       DRIVER

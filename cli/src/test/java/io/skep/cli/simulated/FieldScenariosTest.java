@@ -10,8 +10,8 @@ import io.skep.provision.archive.ImageArchive;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.build.ImageBlock;
-import io.skep.swarm.legacy.LegacySchema;
-import io.skep.swarm.node.NodeType;
+import io.skep.swarm.legacy.LegacySpec;
+import io.skep.swarm.manager.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class FieldScenariosTest extends FieldScenarios {
                 }
                 """;
         Map<String, String> commonAttributes = Map.of("role", "\"manager\"", "discovery", "\"nodes://10.9.9.9:2376\"");
-        for (FieldSample sample : samples("legacy_swarm", LegacySchema.BLOCK)) {
+        for (FieldSample sample : samples("legacy_swarm", LegacySpec.BLOCK)) {
             verifyRound(List.of(sample), commonAttributes, body);
         }
     }
@@ -164,8 +164,8 @@ class FieldScenariosTest extends FieldScenarios {
      */
     private static Schema configurableSchema(ResourceType type) {
         return switch (type.kind()) {
-            case "node" -> NodeType.BLOCK_SCHEMA;
-            case "legacy_swarm" -> LegacySchema.BLOCK;
+            case "node" -> NodeSpec.SCHEMA;
+            case "legacy_swarm" -> LegacySpec.BLOCK;
             case "image" -> new ImageBlock().schema();
             default -> type.schema();
         };

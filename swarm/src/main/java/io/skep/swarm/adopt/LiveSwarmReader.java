@@ -133,7 +133,7 @@ public final class LiveSwarmReader {
         for (ObjectNode network : NetworkImporter.list(engine)) {
             if (checkAdoptable("network", network.path("Name").asString(""), network.path("Labels"))) {
                 objects.add(NetworkImporter.toResource(
-                        network, membership.orElseThrow().cluster()));
+                        network, membership.orElseThrow().cluster().json()));
             }
         }
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);

@@ -58,7 +58,7 @@ public record DissolveSwarm(Address address) implements Step {
         return membership.isManager()
                 && Cluster.id(context).filter(membership.clusterId()::equals).isPresent()
                 && OwnerLabels.unmanagedReason(
-                                membership.cluster().path("Spec").path("Labels"),
+                                membership.cluster().labels(),
                                 context.ownership(),
                                 context.outputs(address),
                                 Cluster.ID,

@@ -65,9 +65,9 @@ public record InitSwarm(
                 () -> Optional.of(Membership.of(engine))
                         .filter(current -> current.isManager()
                                 && !current.isLeaderless()
-                                && !SwarmCa.isRotating(current.cluster())));
+                                && !current.cluster().isRotatingRoot()));
         Optional<String> foreignReason =
-                OwnerLabels.unmanagedReason(membership.cluster().path("Spec").path("Labels"), context.ownership());
+                OwnerLabels.unmanagedReason(membership.cluster().labels(), context.ownership());
         if (foreignReason.isPresent()) {
             throw alreadyInSwarmError(context, membership, "is already in a swarm, and " + foreignReason.get());
         }

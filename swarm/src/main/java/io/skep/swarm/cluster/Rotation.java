@@ -5,6 +5,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.SwarmView;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -59,11 +60,11 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
      * Returns the rotation values from the swarm's labels. The CA's value is included only after every node has the new
      * root certificate.
      */
-    static ObservedValues observedValues(JsonNode cluster) {
-        JsonNode labels = cluster.path("Spec").path("Labels");
+    static ObservedValues observedValues(SwarmView cluster) {
+        JsonNode labels = cluster.labels();
         ObservedValues values = new ObservedValues();
         for (String name : CREDENTIALS) {
-            if (!name.equals(ROOT_CA) || !SwarmCa.isRotating(cluster)) {
+            if (!name.equals(ROOT_CA) || !cluster.isRotatingRoot()) {
                 values.text(name, labels.path(LABEL_PREFIX + name));
             }
         }

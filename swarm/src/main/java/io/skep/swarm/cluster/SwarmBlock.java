@@ -26,7 +26,7 @@ public final class SwarmBlock implements BlockType {
 
     @Override
     public Schema schema() {
-        return SwarmSchema.SCHEMA;
+        return SwarmSpec.SCHEMA;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -59,11 +59,10 @@ final class SwarmCa {
      * @param prior the last applied spec
      * @param desired the desired spec
      */
-    static void read(JsonNode cluster, Entries prior, Entries desired, ObservedValues values) {
+    static void read(SwarmView cluster, Entries prior, Entries desired, ObservedValues values) {
         List<Entries> externalCas = new ArrayList<>();
-        cluster.path("Spec")
-                .path("CAConfig")
-                .path("ExternalCAs")
+        cluster.spec()
+                .at("/CAConfig/ExternalCAs")
                 .forEach(externalCa -> externalCas.add(new ObservedValues()
                         .text("protocol", externalCa.path("Protocol"))
                         .text("url", externalCa.path("URL"))
@@ -76,7 +75,7 @@ final class SwarmCa {
         if (Stream.of(desired, prior).allMatch(spec -> spec.get("ca") instanceof Value.Nothing)) {
             return;
         }
-        String root = Cluster.rootCertificate(cluster);
+        String root = cluster.trustRoot();
         String certificate = Stream.of(desired, prior)
                 .flatMap(spec -> Values.textOf(Values.entriesOf(spec, "ca"), "certificate").stream())
                 .filter(pem -> isSamePem(pem, root))
@@ -87,11 +86,6 @@ final class SwarmCa {
                 new ObservedValues()
                         .put("certificate", Values.text(certificate))
                         .put("key", Values.entriesOf(prior, "ca").get("key")));
-    }
-
-    /** Returns whether the nodes are switching from one root certificate to another. */
-    static boolean isRotating(JsonNode cluster) {
-        return cluster.path("RootRotationInProgress").asBoolean(false);
     }
 
     /** Waits until every node has the swarm's new root certificate, and returns the CA outputs to store. */
@@ -120,8 +114,8 @@ final class SwarmCa {
     private static Optional<Entries> pollRotation(EngineApi manager, List<String> downNodes)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
-        boolean rotating = isRotating(membership.cluster());
-        String root = Cluster.rootCertificate(membership.cluster());
+        boolean rotating = membership.cluster().isRotatingRoot();
+        String root = membership.cluster().trustRoot();
         boolean trusted = true;
         downNodes.clear();
         for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {

@@ -10,13 +10,13 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeAddresses;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts between the swarm resource's spec and the Engine API's JSON documents. Has no side effects. */
@@ -86,12 +86,12 @@ final class SwarmDocument {
     }
 
     /** Returns the swarm settings that a manager reports, under their attribute names in the topology. */
-    static Entries observedValues(JsonNode cluster, RefreshTarget target) {
-        JsonNode spec = cluster.path("Spec");
+    static Entries observedValues(SwarmView cluster, RefreshTarget target) {
+
         Entries reference = target.spec();
         Entries requested = target.desired().orElse(reference);
         ObservedValues values = new ObservedValues();
-        SwarmSetting.read(spec, reference, values);
+        SwarmSetting.read(cluster.spec(), reference, values);
         SwarmCa.read(cluster, reference, target.desired().orElse(Entries.NONE), values);
         return values.block("rotate", Rotation.observedValues(cluster))
                 // The swarm does not store these: the upgrade policy only affects plans, and logging is set on each
@@ -99,10 +99,10 @@ final class SwarmDocument {
                 .put(UpgradePolicy.BLOCK, requested.get(UpgradePolicy.BLOCK))
                 .put(DefaultLogging.BLOCK, requested.get(DefaultLogging.BLOCK))
                 .put(Rotation.AFTER_JOIN, reference.get(Rotation.AFTER_JOIN))
-                .texts("default_addr_pool", cluster.path("DefaultAddrPool"))
-                .number("subnet_size", cluster.path("SubnetSize"))
-                .number("data_path_port", cluster.path("DataPathPort"))
-                .put("labels", OwnerLabels.userLabels(spec.path("Labels")))
+                .texts("default_addr_pool", cluster.json().path("DefaultAddrPool"))
+                .number("subnet_size", cluster.json().path("SubnetSize"))
+                .number("data_path_port", cluster.json().path("DataPathPort"))
+                .put("labels", OwnerLabels.userLabels(cluster.labels()))
                 .entries();
     }
 }

@@ -28,12 +28,12 @@ public final class SwarmImporter {
                 new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
         Entries observed =
                 SwarmDocument.observedValues(manager.cluster(), emptyTarget).with("rotate", Value.NOTHING);
-        Entries body = new NonDefaultValues(defaults()).filter(SwarmSchema.SCHEMA, observed);
+        Entries body = new NonDefaultValues(defaults()).filter(SwarmSpec.SCHEMA, observed);
         List<String> unsupported = UnsupportedFields.describeLostFields(
-                manager.cluster().path("Spec"),
+                manager.cluster().spec(),
                 SwarmDocument.patch(EngineJson.object(), observed, Entries.NONE, new Ownership("", "")),
                 Set.of("/Name"));
-        return new AdoptedResource(Cluster.ADDRESS, SwarmSchema.SCHEMA, body, manager.clusterId(), unsupported);
+        return new AdoptedResource(Cluster.ADDRESS, SwarmSpec.SCHEMA, body, manager.clusterId(), unsupported);
     }
 
     private static Map<String, Value> defaults() {

@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -66,7 +67,7 @@ public final class SwarmType implements ResourceType {
 
     @Override
     public Schema schema() {
-        return SwarmSchema.SCHEMA;
+        return SwarmSpec.SCHEMA;
     }
 
     @Override
@@ -121,7 +122,7 @@ public final class SwarmType implements ResourceType {
             }
             try {
                 Membership membership = Membership.of(HostEngines.reader(context, host));
-                JsonNode labels = membership.cluster().path("Spec").path("Labels");
+                JsonNode labels = membership.cluster().labels();
                 if (membership.isManager()
                         && OwnerLabels.unmanagedReason(labels, context.ownership())
                                 .isEmpty()) {
@@ -148,13 +149,9 @@ public final class SwarmType implements ResourceType {
     }
 
     private static Observed observe(ReadContext context, RefreshTarget target, Address host, Membership membership) {
-        JsonNode cluster = membership.cluster();
+        SwarmView cluster = membership.cluster();
         Optional<String> foreignReason = OwnerLabels.unmanagedReason(
-                cluster.path("Spec").path("Labels"),
-                context.ownership(),
-                target.outputs(),
-                Cluster.ID,
-                membership.clusterId());
+                cluster.labels(), context.ownership(), target.outputs(), Cluster.ID, membership.clusterId());
         if (foreignReason.isPresent()) {
             return new Observed.Foreign(
                     "the swarm that " + host + " manages is not owned by this state: " + foreignReason.get());

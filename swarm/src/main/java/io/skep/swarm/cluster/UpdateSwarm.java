@@ -37,7 +37,7 @@ public record UpdateSwarm(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
         Managers.execute(context, manager -> {
-            JsonNode labels = manager.getObject(SWARM).path("Spec").path("Labels");
+            JsonNode labels = manager.swarm().labels();
             return manager.updateSpec(
                     SWARM,
                     Rotation.due(desired, labels).updatePath(),

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +63,9 @@ public class EngineReader {
      * Returns the engine's {@code /info}. If this is the first request, it is sent without a version and the version is
      * taken from the response headers, which saves a ping.
      */
-    public ObjectNode info() throws RemoteException, InterruptedException {
+    public EngineInfo info() throws RemoteException, InterruptedException {
         if (negotiatedVersion != null) {
-            return getObject(INFO);
+            return new EngineInfo(getObject(INFO));
         }
         ApiRequest request = new ApiRequest("GET", INFO.toString(), "");
         JsonNode response = exchange.send(request, DEFAULT_TIMEOUT, (head, body) -> {
@@ -72,7 +73,36 @@ public class EngineReader {
             negotiatedVersion = selectVersion(head);
             return readDocument(request, body);
         });
-        return requireObject(request, response);
+        return new EngineInfo(requireObject(request, response));
+    }
+
+    /** Returns the swarm, with its join tokens. Only a manager answers this and the requests for nodes. */
+    public SwarmView swarm() throws RemoteException, InterruptedException {
+        return new SwarmView(getObject(ApiPath.to("/swarm")));
+    }
+
+    /** Returns the swarm's unlock key, or an empty string if it is not autolocked. */
+    public String unlockKey() throws RemoteException, InterruptedException {
+        return getObject(ApiPath.to("/swarm/unlockkey")).path("UnlockKey").asString("");
+    }
+
+    public List<NodeView> nodes() throws RemoteException, InterruptedException {
+        return list(ApiPath.to("/nodes")).stream().map(NodeView::new).toList();
+    }
+
+    /** Lists only the managers, which is much less to send in a swarm of thousands of nodes. */
+    public List<NodeView> managerNodes() throws RemoteException, InterruptedException {
+        return list(ApiPath.to("/nodes").withFilters(Map.of("role", List.of("manager")))).stream()
+                .map(NodeView::new)
+                .toList();
+    }
+
+    public NodeView node(String id) throws RemoteException, InterruptedException {
+        return new NodeView(getObject(ApiPath.to("/nodes", id)));
+    }
+
+    public Optional<NodeView> findNode(String id) throws RemoteException, InterruptedException {
+        return find(ApiPath.to("/nodes", id)).map(NodeView::new);
     }
 
     /** Returns the document at a path. */

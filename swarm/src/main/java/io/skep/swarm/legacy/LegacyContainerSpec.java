@@ -32,21 +32,21 @@ record LegacyContainerSpec(String image, LegacyArguments arguments) {
     static LegacyContainerSpec of(LegacyRole role, Entries spec, String address) {
         String host = address.contains(":") ? "[" + address + "]" : address;
         boolean manager = role == LegacyRole.MANAGER;
-        String listen = manager ? text(spec, LegacySchema.LISTEN) : "";
+        String listen = manager ? text(spec, LegacySpec.LISTEN) : "";
         String port = manager
                 ? listen.substring(listen.lastIndexOf(':') + 1)
-                : Long.toString(Values.longOf(spec, LegacySchema.ENGINE_PORT).orElse(2376L));
+                : Long.toString(Values.longOf(spec, LegacySpec.ENGINE_PORT).orElse(2376L));
         return new LegacyContainerSpec(
-                text(spec, LegacySchema.IMAGE),
+                text(spec, LegacySpec.IMAGE),
                 new LegacyArguments(
                         role,
-                        Values.boolOf(spec, LegacySchema.EXPERIMENTAL).orElse(false),
-                        manager && Values.boolOf(spec, LegacySchema.TLS).orElse(true),
+                        Values.boolOf(spec, LegacySpec.EXPERIMENTAL).orElse(false),
+                        manager && Values.boolOf(spec, LegacySpec.TLS).orElse(true),
                         listen,
-                        manager ? text(spec, LegacySchema.STRATEGY) : "",
+                        manager ? text(spec, LegacySpec.STRATEGY) : "",
                         host + ":" + port,
-                        Values.textsOf(spec, manager ? LegacySchema.OPTIONS : LegacySchema.JOIN_OPTIONS),
-                        text(spec, LegacySchema.DISCOVERY),
+                        Values.textsOf(spec, manager ? LegacySpec.OPTIONS : LegacySpec.JOIN_OPTIONS),
+                        text(spec, LegacySpec.DISCOVERY),
                         List.of()));
     }
 

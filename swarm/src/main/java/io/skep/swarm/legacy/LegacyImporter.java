@@ -116,21 +116,21 @@ public final class LegacyImporter {
     private static AdoptedResource toBlock(ReadContext context, Address host, List<LegacyContainer> containers)
             throws RemoteException, InterruptedException {
         Address address = host.as(LegacyType.KIND);
-        Entries defaults = NonDefaultValues.withDefaults(LegacySchema.BLOCK, Entries.NONE);
+        Entries defaults = NonDefaultValues.withDefaults(LegacySpec.BLOCK, Entries.NONE);
         // Set advertise_addr only if the container advertises an address other than the host's default.
         String advertised = containers.getFirst().arguments().address();
         boolean isDefaultAddress = advertised.equals(AdvertiseAddress.resolve(context, host, Entries.NONE));
-        Entries spec = isDefaultAddress ? defaults : defaults.with(LegacySchema.ADVERTISE, Values.text(advertised));
+        Entries spec = isDefaultAddress ? defaults : defaults.with(LegacySpec.ADVERTISE, Values.text(advertised));
         RefreshTarget target = new RefreshTarget(address, Optional.of(spec), Optional.empty(), outputs(containers));
         Entries observed =
                 LegacyRefresher.refresh(context, target) instanceof Observed.Present present ? present.values() : spec;
         List<String> notes = new ArrayList<>();
-        Values.textsOf(observed, LegacySchema.UNLIKE)
+        Values.textsOf(observed, LegacySpec.UNLIKE)
                 .forEach(difference -> notes.add(difference + "; the next plan will show the difference"));
         return new AdoptedResource(
                 address,
-                LegacySchema.BLOCK,
-                new NonDefaultValues(Map.of()).filter(LegacySchema.BLOCK, observed),
+                LegacySpec.BLOCK,
+                new NonDefaultValues(Map.of()).filter(LegacySpec.BLOCK, observed),
                 containers.getFirst().name(),
                 notes);
     }

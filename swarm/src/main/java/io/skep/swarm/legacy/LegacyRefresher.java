@@ -53,7 +53,7 @@ final class LegacyRefresher {
     }
 
     private Observed observe(EngineReader engine) throws RemoteException, InterruptedException {
-        String clusterStore = engine.info().path("ClusterStore").asString("");
+        String clusterStore = engine.info().clusterStore();
         Optional<Observed> foreign = Optional.empty();
         for (LegacyRole role : LegacyRole.values()) {
             Optional<LegacyContainer> found = LegacyContainers.find(engine, role, target.outputs());
@@ -98,43 +98,41 @@ final class LegacyRefresher {
         Entries spec = target.spec();
         LegacyContainer first = owned.values().iterator().next();
         ObservedValues values = new ObservedValues()
-                .put(LegacySchema.ROLE, Values.text(first.role().keyword()))
+                .put(LegacySpec.ROLE, Values.text(first.role().keyword()))
                 .put(
-                        LegacySchema.AGENT,
+                        LegacySpec.AGENT,
                         Values.bool(first.role() == LegacyRole.AGENT || owned.containsKey(LegacyRole.AGENT)))
-                .put(LegacySchema.DISCOVERY, Values.text(first.arguments().discovery()))
-                .put(LegacySchema.IMAGE, Values.text(first.image()))
-                .put(LegacySchema.EXPERIMENTAL, Values.bool(first.arguments().experimental()))
-                .put(LegacySchema.ADVERTISE, spec.get(LegacySchema.ADVERTISE));
+                .put(LegacySpec.DISCOVERY, Values.text(first.arguments().discovery()))
+                .put(LegacySpec.IMAGE, Values.text(first.image()))
+                .put(LegacySpec.EXPERIMENTAL, Values.bool(first.arguments().experimental()))
+                .put(LegacySpec.ADVERTISE, spec.get(LegacySpec.ADVERTISE));
         putManagerValues(values, Optional.ofNullable(owned.get(LegacyRole.MANAGER)), spec);
         putAgentValues(values, Optional.ofNullable(owned.get(LegacyRole.AGENT)), spec);
         return values.put(
-                        LegacySchema.RUNNING,
-                        Values.bool(owned.values().stream().allMatch(LegacyContainer::running)))
-                .put(LegacySchema.UNLIKE, Values.texts(findDifferences(first)))
+                        LegacySpec.RUNNING, Values.bool(owned.values().stream().allMatch(LegacyContainer::running)))
+                .put(LegacySpec.UNLIKE, Values.texts(findDifferences(first)))
                 .entries();
     }
 
     private static void putManagerValues(ObservedValues values, Optional<LegacyContainer> manager, Entries spec) {
-        for (String name :
-                List.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS)) {
+        for (String name : List.of(LegacySpec.STRATEGY, LegacySpec.LISTEN, LegacySpec.OPTIONS, LegacySpec.TLS)) {
             // A host without a manager has no manager settings to observe. Report the spec's values, so that they do
             // not show as differences.
             values.put(name, spec.get(name));
         }
         manager.map(LegacyContainer::arguments)
-                .ifPresent(arguments -> values.put(LegacySchema.STRATEGY, Values.text(arguments.strategy()))
-                        .put(LegacySchema.LISTEN, Values.text(arguments.listen()))
-                        .put(LegacySchema.OPTIONS, Values.texts(arguments.options()))
-                        .put(LegacySchema.TLS, Values.bool(arguments.tls())));
+                .ifPresent(arguments -> values.put(LegacySpec.STRATEGY, Values.text(arguments.strategy()))
+                        .put(LegacySpec.LISTEN, Values.text(arguments.listen()))
+                        .put(LegacySpec.OPTIONS, Values.texts(arguments.options()))
+                        .put(LegacySpec.TLS, Values.bool(arguments.tls())));
     }
 
     private static void putAgentValues(ObservedValues values, Optional<LegacyContainer> agent, Entries spec) {
-        values.put(LegacySchema.JOIN_OPTIONS, spec.get(LegacySchema.JOIN_OPTIONS))
-                .put(LegacySchema.ENGINE_PORT, spec.get(LegacySchema.ENGINE_PORT));
+        values.put(LegacySpec.JOIN_OPTIONS, spec.get(LegacySpec.JOIN_OPTIONS))
+                .put(LegacySpec.ENGINE_PORT, spec.get(LegacySpec.ENGINE_PORT));
         agent.map(LegacyContainer::arguments)
-                .ifPresent(arguments -> values.put(LegacySchema.JOIN_OPTIONS, Values.texts(arguments.options()))
-                        .put(LegacySchema.ENGINE_PORT, Values.number(arguments.port())));
+                .ifPresent(arguments -> values.put(LegacySpec.JOIN_OPTIONS, Values.texts(arguments.options()))
+                        .put(LegacySpec.ENGINE_PORT, Values.number(arguments.port())));
     }
 
     private List<String> findDifferences(LegacyContainer first) throws RemoteException, InterruptedException {

@@ -45,13 +45,13 @@ public enum LegacyRole {
     /** Returns the roles that a spec configures, manager first. */
     static List<LegacyRole> of(Entries spec) {
         List<LegacyRole> roles = new ArrayList<>();
-        boolean manager = Values.textOf(spec, LegacySchema.ROLE)
+        boolean manager = Values.textOf(spec, LegacySpec.ROLE)
                 .filter(MANAGER.keyword()::equals)
                 .isPresent();
         if (manager) {
             roles.add(MANAGER);
         }
-        if (!manager || Values.boolOf(spec, LegacySchema.AGENT).orElse(true)) {
+        if (!manager || Values.boolOf(spec, LegacySpec.AGENT).orElse(true)) {
             roles.add(AGENT);
         }
         return roles;

@@ -48,7 +48,7 @@ public final class LegacyType implements ResourceType {
 
         @Override
         public Schema schema() {
-            return LegacySchema.BLOCK;
+            return LegacySpec.BLOCK;
         }
 
         @Override
@@ -61,14 +61,14 @@ public final class LegacyType implements ResourceType {
     };
 
     private static final Set<String> MANAGER_ATTRIBUTES =
-            Set.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS);
-    private static final Set<String> AGENT_ATTRIBUTES = Set.of(LegacySchema.JOIN_OPTIONS, LegacySchema.ENGINE_PORT);
+            Set.of(LegacySpec.STRATEGY, LegacySpec.LISTEN, LegacySpec.OPTIONS, LegacySpec.TLS);
+    private static final Set<String> AGENT_ATTRIBUTES = Set.of(LegacySpec.JOIN_OPTIONS, LegacySpec.ENGINE_PORT);
 
     /**
      * Creates the resource for a host's {@code legacy_swarm} block.
      *
      * @param host the host's address
-     * @param body the block's values, conforming to {@link LegacySchema#BLOCK}
+     * @param body the block's values, conforming to {@link LegacySpec#BLOCK}
      * @param dependsOn the dependencies of the host's block; the discovery URL may contain other hosts' addresses
      * @param location the block's source location
      */
@@ -76,7 +76,7 @@ public final class LegacyType implements ResourceType {
         TreeSet<Address> dependencies = new TreeSet<>(dependsOn);
         dependencies.addAll(List.of(host, host.engine()));
         Entries spec =
-                body.with(LegacySchema.RUNNING, Values.bool(true)).with(LegacySchema.UNLIKE, Values.texts(List.of()));
+                body.with(LegacySpec.RUNNING, Values.bool(true)).with(LegacySpec.UNLIKE, Values.texts(List.of()));
         return new Resource(host.as(KIND), spec, dependencies, location);
     }
 
@@ -87,7 +87,7 @@ public final class LegacyType implements ResourceType {
     public static boolean isTlsManager(Entries host) {
         return host.get(KIND) instanceof Entries block
                 && LegacyRole.of(block).contains(LegacyRole.MANAGER)
-                && Values.boolOf(block, LegacySchema.TLS).orElse(true);
+                && Values.boolOf(block, LegacySpec.TLS).orElse(true);
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class LegacyType implements ResourceType {
 
     @Override
     public Schema schema() {
-        return LegacySchema.SCHEMA;
+        return LegacySpec.SCHEMA;
     }
 
     @Override

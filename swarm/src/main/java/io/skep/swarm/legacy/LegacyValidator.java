@@ -19,18 +19,18 @@ public final class LegacyValidator {
      * @param block the {@code legacy_swarm} block nested in it
      */
     public static void validate(EvaluatedBlock host, Entries block) {
-        boolean agentOnly = Values.textOf(block, LegacySchema.ROLE)
+        boolean agentOnly = Values.textOf(block, LegacySpec.ROLE)
                 .filter(LegacyRole.AGENT.keyword()::equals)
                 .isPresent();
-        if (agentOnly && !Values.boolOf(block, LegacySchema.AGENT).orElse(true)) {
+        if (agentOnly && !Values.boolOf(block, LegacySpec.AGENT).orElse(true)) {
             reportError(
                     host,
-                    LegacySchema.AGENT,
+                    LegacySpec.AGENT,
                     "Conflicting legacy swarm settings",
                     "has role = \"agent\" but also agent = false.",
                     "Remove agent = false, or remove the whole block.");
         }
-        for (String name : List.of(LegacySchema.OPTIONS, LegacySchema.JOIN_OPTIONS)) {
+        for (String name : List.of(LegacySpec.OPTIONS, LegacySpec.JOIN_OPTIONS)) {
             Values.textsOf(block, name).stream()
                     .filter(option -> option.startsWith("-") || option.isBlank() || option.contains(" "))
                     .forEach(option -> reportError(

@@ -51,23 +51,12 @@ public final class Autolock {
         return isEnabled(context) || context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable;
     }
 
-    /** Returns whether a manager reports that autolock is enabled in its swarm. */
-    public static boolean isEnabled(Membership manager) {
-        return manager.cluster()
-                .path("Spec")
-                .path("EncryptionConfig")
-                .path("AutoLockManagers")
-                .asBoolean(false);
-    }
-
     /**
      * Fetches the unlock key from a manager. Returns an empty string if no key is needed, and fails if no manager
      * responds in time.
      */
     public static String fetchKey(ApplyContext context) throws RemoteException, InterruptedException {
-        return Managers.execute(context, manager -> manager.getObject(ApiPath.to("/swarm/unlockkey")))
-                .path("UnlockKey")
-                .asString("");
+        return Managers.execute(context, EngineApi::unlockKey);
     }
 
     /**

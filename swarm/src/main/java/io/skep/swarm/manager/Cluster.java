@@ -11,7 +11,6 @@ import io.skep.plans.text.value.Values;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The resource address and the outputs of a topology's only swarm, including the digest of its certificate authority.
@@ -63,7 +62,8 @@ public final class Cluster {
 
     /** Returns the outputs to store for the swarm's certificate authority. */
     public static Entries caOutputs(Membership membership) {
-        return Entries.NONE.with(CA_DIGEST, Values.text(digest(rootCertificate(membership.cluster()))));
+        return Entries.NONE.with(
+                CA_DIGEST, Values.text(digest(membership.cluster().trustRoot())));
     }
 
     /**
@@ -74,9 +74,5 @@ public final class Cluster {
         byte[] hash = Digests.of("SHA-256", trustRoot.getBytes(StandardCharsets.UTF_8));
         String digits = new BigInteger(1, hash).toString(36);
         return "0".repeat(50 - digits.length()) + digits;
-    }
-
-    public static String rootCertificate(JsonNode cluster) {
-        return cluster.path("TLSInfo").path("TrustRoot").asString("");
     }
 }

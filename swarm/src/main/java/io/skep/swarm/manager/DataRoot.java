@@ -10,6 +10,6 @@ public final class DataRoot {
 
     /** Returns the data root that the engine reports, or Docker's default if it reports none. */
     public static String of(EngineReader engine) throws RemoteException, InterruptedException {
-        return engine.info().path("DockerRootDir").asString("/var/lib/docker");
+        return engine.info().dataRoot();
     }
 }

@@ -49,7 +49,7 @@ public final class ForcedCluster {
         if (!before.isOnlyManager() || !MovedAddress.hasLostAddress(context, host, before, context.resolve(nodeSpec))) {
             return;
         }
-        if (Autolock.isEnabled(before)) {
+        if (before.cluster().isAutolocked()) {
             throw new RemoteException(
                             host.label() + " still advertises " + before.address()
                                     + ", and an autolocked manager would lose its swarm if that address were changed (moby/moby#36852)",

@@ -1,11 +1,11 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.SwarmView;
 import java.util.List;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * An engine's own view of its swarm membership, from {@code /info}.
@@ -27,7 +27,7 @@ public record Membership(
         String error,
         List<String> managers,
         String address,
-        JsonNode cluster) {
+        SwarmView cluster) {
 
     private static final Pattern PORT = Pattern.compile(":\\d+$");
 
@@ -38,21 +38,16 @@ public record Membership(
 
     /** Reads the membership from an engine. */
     public static Membership of(EngineReader engine) throws RemoteException, InterruptedException {
-        JsonNode swarm = engine.info().path("Swarm");
-        JsonNode cluster = swarm.path("Cluster");
+        EngineInfo info = engine.info();
         return new Membership(
-                swarm.path("LocalNodeState").asString(INACTIVE),
-                swarm.path("NodeID").asString(""),
-                swarm.path("ControlAvailable").asBoolean(false),
-                cluster.path("ID").asString(""),
-                swarm.path("Error").asString(""),
-                swarm.path("RemoteManagers")
-                        .valueStream()
-                        .map(manager -> manager.path("Addr").asString(""))
-                        .map(Membership::withoutPort)
-                        .toList(),
-                swarm.path("NodeAddr").asString(""),
-                cluster);
+                info.nodeState(),
+                info.nodeId(),
+                info.isManager(),
+                info.swarm().id(),
+                info.swarmError(),
+                info.managers().stream().map(Membership::withoutPort).toList(),
+                info.nodeAddress(),
+                info.swarm());
     }
 
     /**
@@ -70,7 +65,7 @@ public record Membership(
 
     /** Returns the membership of the same host after it has left the swarm. */
     public Membership afterLeaving() {
-        return new Membership(INACTIVE, "", false, "", "", List.of(), "", MissingNode.getInstance());
+        return new Membership(INACTIVE, "", false, "", "", List.of(), "", SwarmView.NONE);
     }
 
     private static String withoutPort(String address) {

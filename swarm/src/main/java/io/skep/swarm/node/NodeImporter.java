@@ -10,6 +10,7 @@ import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,8 @@ public final class NodeImporter {
         String name = node.path("Spec").path("Name").asString("");
         return new AdoptedResource(
                 host.node(),
-                NodeType.BLOCK_SCHEMA,
-                new NonDefaultValues(Map.of()).filter(NodeType.BLOCK_SCHEMA, observed),
+                NodeSpec.SCHEMA,
+                new NonDefaultValues(Map.of()).filter(NodeSpec.SCHEMA, observed),
                 id(node),
                 name.isEmpty()
                         ? List.of()

@@ -9,7 +9,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.FormerMember;
@@ -96,7 +95,7 @@ final class NodeRefresher {
         // The managers may still list it as ready for a few seconds after its engine restarted.
         boolean locked = localView instanceof LocalView.Reported(Membership membership) && membership.isLocked();
         // If autolock was disabled while the node was down, the swarm no longer has a key for it.
-        boolean unlockable = locked && Autolock.isEnabled(manager.membership());
+        boolean unlockable = locked && manager.membership().cluster().isAutolocked();
         boolean autolockUnmanaged = target.desired()
                 .filter(desired -> !NodeDocument.mayBeLocked(desired))
                 .isPresent();

@@ -2,7 +2,6 @@ package io.skep.swarm.node;
 
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
-import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
@@ -27,6 +26,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.ActivateNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
@@ -64,39 +64,6 @@ import java.util.function.Function;
  */
 public final class NodeType implements ResourceType {
 
-    /** The schema of a host's {@code swarm} block. */
-    public static final Schema BLOCK_SCHEMA = Schema.of(
-            required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "The node's role in the swarm."),
-            defaulted(
-                    "labels",
-                    new Type.MapOf(new Type.Text(), true),
-                    Entries.NONE,
-                    "Node labels, for use in placement constraints."),
-            defaulted(
-                    "availability",
-                    new Type.OneOf(List.of("active", "pause", "drain")),
-                    Values.text("active"),
-                    "Whether the scheduler may place tasks on the node."),
-            optional(
-                            "advertise_addr",
-                            new Type.Text(),
-                            "The address that other nodes connect to: an IP address, or an interface or subnet (CIDR) of the host.")
-                    .replacing(),
-            optional(
-                            "listen_addr",
-                            new Type.Text(),
-                            "A manager's listen address, in the format of advertise_addr plus a port, such as eth1:2377.")
-                    .replacing(),
-            optional(
-                    NodeDocument.EXCLUSIVE,
-                    new Type.Bool(),
-                    "Whether to remove node labels that the topology does not set."),
-            optional(
-                            "data_path_addr",
-                            new Type.Text(),
-                            "The address for overlay (data path) traffic, in the format of advertise_addr.")
-                    .replacing());
-
     private static final Schema SCHEMA = Schema.of(
                     defaulted(
                                     NodeDocument.JOINED,
@@ -113,7 +80,7 @@ public final class NodeType implements ResourceType {
                             NodeDocument.OTHER_LABELS,
                             new Type.ListOf(new Type.Text(), false),
                             "Labels on the node that the topology does not set."))
-            .withAttributes(BLOCK_SCHEMA.attributes());
+            .withAttributes(NodeSpec.SCHEMA.attributes());
 
     /** A host's {@code swarm} block. */
     public static final NestedBlockType BLOCK = new NestedBlockType() {
@@ -124,7 +91,7 @@ public final class NodeType implements ResourceType {
 
         @Override
         public Schema schema() {
-            return BLOCK_SCHEMA;
+            return NodeSpec.SCHEMA;
         }
 
         @Override
@@ -160,7 +127,7 @@ public final class NodeType implements ResourceType {
      * Returns the node resource that a host's {@code swarm} block declares.
      *
      * @param host the address of kind {@code host}
-     * @param body the body of the block, which conforms to {@link #BLOCK_SCHEMA}
+     * @param body the body of the block, which conforms to {@link NodeSpec#SCHEMA}
      * @param location the block's source location, such as {@code main.hcl:12:3}
      */
     public static Resource resource(Address host, Entries body, String location) {

@@ -60,11 +60,7 @@ public final class SwarmStatusReader {
                 nodeStatuses(context, nodes, queryHosts),
                 serviceStatuses(context, services, tasks),
                 SubnetUsageCounter.count(networks, services, tasks),
-                CertificateExpiry.parse(reached.membership()
-                        .cluster()
-                        .path("TLSInfo")
-                        .path("TrustRoot")
-                        .asString("")));
+                CertificateExpiry.parse(reached.membership().cluster().trustRoot()));
     }
 
     private static List<NodeStatus> nodeStatuses(ReadContext context, List<ObjectNode> nodes, boolean queryHosts)
@@ -118,10 +114,7 @@ public final class SwarmStatusReader {
     private static Optional<Instant> readCertificateExpiry(ReadContext context, Address host)
             throws InterruptedException {
         try {
-            String root = HostEngines.reader(context, host)
-                    .info()
-                    .path("DockerRootDir")
-                    .asString("/var/lib/docker");
+            String root = HostEngines.reader(context, host).info().dataRoot();
             return context.connectReadOnly(host)
                     .download(root + "/swarm/certificates/swarm-node.crt")
                     .flatMap(CertificateExpiry::parse);

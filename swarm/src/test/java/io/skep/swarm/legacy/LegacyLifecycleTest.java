@@ -35,7 +35,7 @@ class LegacyLifecycleTest {
 
     private static Entries spec(String role) {
         Entries block = NonDefaultValues.withDefaults(
-                LegacySchema.BLOCK, Entries.NONE.with("role", Values.text(role)).with("discovery", Values.text(NODES)));
+                LegacySpec.BLOCK, Entries.NONE.with("role", Values.text(role)).with("discovery", Values.text(NODES)));
         return LegacyType.resource(Address.of("host", "a"), block, new TreeSet<>(), "main.hcl:1:1")
                 .spec();
     }

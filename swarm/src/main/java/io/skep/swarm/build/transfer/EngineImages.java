@@ -37,9 +37,7 @@ public record EngineImages(EngineReader engine) {
 
     /** Returns the platform that the engine runs on. */
     public Platform nativePlatform() throws RemoteException, InterruptedException {
-        ObjectNode info = engine.info();
-        return Platform.parse(info.path("OSType").asString("") + "/"
-                + info.path("Architecture").asString(""));
+        return Platform.parse(engine.info().platform());
     }
 
     /** Returns the names of the images that skep built. */
@@ -86,7 +84,7 @@ public record EngineImages(EngineReader engine) {
 
     /** Returns whether the engine keeps its images in containerd. */
     public boolean usesContainerdStore() throws RemoteException, InterruptedException {
-        return engine.info().path("DriverStatus").toString().contains("io.containerd.snapshotter");
+        return engine.info().usesContainerdStore();
     }
 
     /**

@@ -53,7 +53,7 @@ record JoinParameters(JoinToken token, List<String> managers) {
     private static void verifyCa(EngineApi manager, ApplyContext context, JoinToken token)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
-        String root = membership.cluster().path("TLSInfo").path("TrustRoot").asString("");
+        String root = membership.cluster().trustRoot();
         String expected = Cluster.caDigest(context).orElseGet(() -> Cluster.digest(root));
         if (!token.digest().equals(expected) || !Cluster.digest(root).equals(expected)) {
             throw new RemoteException(

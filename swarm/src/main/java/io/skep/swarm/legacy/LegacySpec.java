@@ -5,16 +5,33 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The schema of {@code legacy_swarm}: the equivalents of docker-machine's {@code --swarm*} flags, plus the attributes
- * that only a refresh sets.
+ * A host's {@code legacy_swarm} block, which has the equivalents of docker-machine's {@code --swarm*} flags.
+ *
+ * @param role empty if it is not known
+ * @param unlike how the containers differ from those that skep creates; only a refresh sets it
  */
-public final class LegacySchema {
-
+public record LegacySpec(
+        Optional<LegacyRole> role,
+        boolean agent,
+        String discovery,
+        String strategy,
+        String image,
+        String listen,
+        List<String> options,
+        List<String> joinOptions,
+        boolean experimental,
+        boolean tls,
+        Optional<String> advertiseAddr,
+        long enginePort,
+        List<String> unlike) {
     static final String ROLE = "role";
     static final String AGENT = "agent";
     static final String DISCOVERY = "discovery";
@@ -95,5 +112,21 @@ public final class LegacySchema {
                     Values.texts(List.of()),
                     "How the Swarm containers differ from those that skep creates.")));
 
-    private LegacySchema() {}
+    private static final SpecReader<LegacySpec> READER = SpecReader.of(LegacySpec.class, SCHEMA);
+
+    public static LegacySpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    public boolean isManager() {
+        return role.equals(Optional.of(LegacyRole.MANAGER));
+    }
+
+    /** Returns the roles for which the host runs a container, manager first. */
+    List<LegacyRole> roles() {
+        if (!isManager()) {
+            return List.of(LegacyRole.AGENT);
+        }
+        return agent ? List.of(LegacyRole.MANAGER, LegacyRole.AGENT) : List.of(LegacyRole.MANAGER);
+    }
 }

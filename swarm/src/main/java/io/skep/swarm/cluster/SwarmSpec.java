@@ -4,14 +4,44 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.Cluster;
 import java.util.List;
+import java.util.Optional;
 
-/** The schema of the {@code swarm} block. */
-final class SwarmSchema {
+/**
+ * The {@code swarm} block, or the settings that a refresh observed. {@link SwarmSetting} has the settings that are only
+ * passed on to the engine.
+ *
+ * @param autolock empty if the topology does not manage the setting
+ * @param log the default {@code log} block of services
+ */
+public record SwarmSpec(
+        List<String> defaultAddrPool,
+        @Default("24") long subnetSize,
+        @Default("4789") long dataPathPort,
+        Optional<Boolean> autolock,
+        boolean rotateAfterJoin,
+        List<ExternalCa> externalCa,
+        Optional<Ca> ca,
+        Rotate rotate,
+        UpgradePolicy upgrade,
+        Entries log) {
+
+    /** The components are values, because the validator must tell a sensitive or unknown one from plain text. */
+    public record Ca(Value certificate, Value key) {}
+
+    public record ExternalCa(Value url) {}
+
+    /** For each credential, the value whose change requests a rotation. */
+    public record Rotate(Value ca, Value joinTokens, Value unlockKey) {}
 
     private static final Type TEXT = new Type.Text();
 
@@ -63,5 +93,14 @@ final class SwarmSchema {
             .withBlock(UpgradePolicy.BLOCK, false, false, UpgradePolicy.SCHEMA)
             .withBlock(DefaultLogging.BLOCK, false, false, DefaultLogging.SCHEMA);
 
-    private SwarmSchema() {}
+    private static final SpecReader<SwarmSpec> READER = SpecReader.of(SwarmSpec.class, SCHEMA);
+
+    public static SwarmSpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    /** Returns the swarm of the topology, or the defaults if it has none. */
+    public static SwarmSpec desired(PlanContext context) {
+        return of(context.spec(Cluster.ADDRESS).orElse(Entries.NONE));
+    }
 }

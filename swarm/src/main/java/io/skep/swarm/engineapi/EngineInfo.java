@@ -1,0 +1,64 @@
+package io.skep.swarm.engineapi;
+
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads an engine's {@code /info}, which {@code docker info} prints. A missing text is empty. */
+public record EngineInfo(ObjectNode json) {
+
+    /** Returns the data root, or Docker's default if the engine reports none. */
+    public String dataRoot() {
+        return json.path("DockerRootDir").asString("/var/lib/docker");
+    }
+
+    /** Returns the platform that the engine runs on, such as {@code linux/x86_64}. */
+    public String platform() {
+        return text("/OSType") + "/" + text("/Architecture");
+    }
+
+    /** Returns whether the engine keeps its images in containerd. */
+    public boolean usesContainerdStore() {
+        return json.path("DriverStatus").toString().contains("io.containerd.snapshotter");
+    }
+
+    /** Returns the {@code --cluster-store} of an engine before 23.0. */
+    public String clusterStore() {
+        return text("/ClusterStore");
+    }
+
+    public String nodeState() {
+        return json.at("/Swarm/LocalNodeState").asString("inactive");
+    }
+
+    public String nodeId() {
+        return text("/Swarm/NodeID");
+    }
+
+    public String nodeAddress() {
+        return text("/Swarm/NodeAddr");
+    }
+
+    public boolean isManager() {
+        return json.at("/Swarm/ControlAvailable").asBoolean(false);
+    }
+
+    public String swarmError() {
+        return text("/Swarm/Error");
+    }
+
+    /** Returns the {@code address:port} of each manager that the engine last knew of. */
+    public List<String> managers() {
+        return json.at("/Swarm/RemoteManagers")
+                .valueStream()
+                .map(manager -> manager.path("Addr").asString(""))
+                .toList();
+    }
+
+    public SwarmView swarm() {
+        return new SwarmView(json.at("/Swarm/Cluster"));
+    }
+
+    private String text(String pointer) {
+        return json.at(pointer).asString("");
+    }
+}
