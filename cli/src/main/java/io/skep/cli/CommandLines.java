@@ -1,7 +1,7 @@
 package io.skep.cli;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
@@ -71,7 +71,7 @@ public final class CommandLines {
     }
 
     private CommandLine commandLine(List<Subcommands.Subcommand> subcommands) {
-        CommandLine skep = new CommandLine(new SkepCommand(context));
+        CommandLine skep = new CommandLine(new RootCommand(context));
         subcommands.forEach(subcommand ->
                 skep.addSubcommand(subcommand.name(), subcommand.factory().get()));
         skep.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
@@ -84,7 +84,7 @@ public final class CommandLines {
                 .setExecutionExceptionHandler(new ExceptionHandler());
     }
 
-    /** Returns the first argument that is neither an option of {@link SkepCommand} nor the value of one. */
+    /** Returns the first argument that is neither an option of {@link RootCommand} nor the value of one. */
     private static Optional<String> findCommand(List<String> arguments) {
         int index = indexOfCommand(arguments);
         return index < 0 ? Optional.empty() : Optional.of(arguments.get(index));

@@ -56,11 +56,6 @@ public record LoadedTopology(
         ValueResolver resolver,
         TopologyReader reader) {
 
-    /** Reads the topology in the working directory. */
-    public static LoadedTopology read(SkepCommand skep, Components components, VariableOptions variables) {
-        return read(skep, components, variables.inputs(skep.directory()));
-    }
-
     /** Reads the topology with the given variable values. Later values take precedence. */
     public static LoadedTopology read(SkepCommand skep, Components components, List<VariableInput> inputs) {
         Diagnostics problems = new Diagnostics();
@@ -99,13 +94,13 @@ public record LoadedTopology(
             Plan plan,
             SkepCommand skep,
             Components components,
-            VariableOptions variables,
+            List<VariableInput> inputs,
             Consumer<List<Diagnostic>> onWarnings) {
         SortedMap<String, Value> secrets = new TreeMap<>();
         if (plan.sources().values().stream().anyMatch(text -> text.contains("sensitive"))) {
             Diagnostics problems = new Diagnostics();
-            secrets.putAll(readSensitiveVariables(
-                    skep, components, plan.sources(), plan.variables(), variables.inputs(skep.directory()), problems));
+            secrets.putAll(
+                    readSensitiveVariables(skep, components, plan.sources(), plan.variables(), inputs, problems));
             onWarnings.accept(
                     problems.list().stream().map(Diagnostic::asWarning).toList());
         }

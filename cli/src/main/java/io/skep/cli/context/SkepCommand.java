@@ -11,80 +11,60 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/**
- * The top-level {@code skep} command, with the options that precede a subcommand. Subcommands access it through {@code
- * @ParentCommand} to get the working directory, workspace and state.
- */
-@Command(
-        name = "skep",
-        description =
-                "Provision Docker Swarm clusters from one declarative topology: hosts, engines, swarm and services.",
-        synopsisSubcommandLabel = "COMMAND",
-        subcommandsRepeatable = false)
-public final class SkepCommand {
+/** One run of skep, whatever its command: the working directory, the workspace and the state. */
+public abstract class SkepCommand {
     private final CommandContext context;
+
+    @SuppressWarnings("this-escape") // Advice only stores it.
     private final Advice advice = new Advice(this);
+
     private volatile boolean changed;
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
 
-    public SkepCommand(CommandContext context) {
+    protected SkepCommand(CommandContext context) {
         this.context = context;
     }
 
     /** Creates a command that works in the given directory, as with {@code -chdir}. */
     public static SkepCommand inDirectory(Path directory, CommandContext context) {
-        SkepCommand skep = new SkepCommand(context);
-        skep.chdir = directory;
-        return skep;
+        return create(directory, "machine", context);
     }
 
-    @Option(
-            names = "--chdir",
-            paramLabel = "DIR",
-            description = "Run as if skep had been started in DIR. Must come before the command.")
-    private Path chdir = Path.of("");
+    private static SkepCommand create(Path directory, String name, CommandContext context) {
+        return new SkepCommand(context) {
+            @Override
+            protected Path chdir() {
+                return directory;
+            }
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = picocli.CommandLine.ScopeType.INHERIT,
-            description = "Show this help.")
-    private boolean help;
+            @Override
+            protected String commandName() {
+                return name;
+            }
+        };
+    }
 
-    /** Null unless picocli has parsed this command. */
-    @Spec
-    private @Nullable CommandSpec spec;
+    /** Returns the working directory as the user wrote it, which is empty without {@code -chdir}. */
+    protected abstract Path chdir();
 
     /** Returns the subcommand that is running, without its arguments, such as {@code state rm}. */
-    String commandName() {
-        return spec == null
-                ? "machine"
-                : spec.commandLine().getParseResult().asCommandLineList().stream()
-                        .skip(1)
-                        .map(picocli.CommandLine::getCommandName)
-                        .collect(Collectors.joining(" "));
-    }
+    protected abstract String commandName();
 
     /** Returns the absolute path of the directory that contains the topology and its local state. It may not exist. */
     public Path directory() {
-        return chdir.toAbsolutePath().normalize();
+        return chdir().toAbsolutePath().normalize();
     }
 
     /** Returns a command that works in another workspace of the same directory, with its own output. */
     public SkepCommand inWorkspace(String name, CommandContext outputs) {
         Map<String, String> environment = new TreeMap<>(context.environment());
         environment.put(Workspace.VARIABLE, name);
-        SkepCommand skep = inDirectory(
-                chdir,
+        SkepCommand skep = create(
+                chdir(),
+                commandName(),
                 new CommandContext(
                         outputs.in(),
                         outputs.out(),
@@ -94,7 +74,6 @@ public final class SkepCommand {
                         context.clock(),
                         context.components(),
                         context.redactor()));
-        skep.spec = spec;
         skep.invocationPrefix = Workspace.VARIABLE + "=" + name + " ";
         return skep;
     }
@@ -156,18 +135,13 @@ public final class SkepCommand {
     public String invocation() {
         String executable = isStartedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
         String program = invocationPrefix + quoteAll(List.of(executable));
-        return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoteAll(List.of(chdir.toString()));
+        return chdir().toString().isEmpty() ? program : program + " -chdir=" + quoteAll(List.of(chdir().toString()));
     }
 
     /** Returns a path for display: relative to the directory that skep was started in, if the file is inside it. */
     public Path displayPath(Path file) {
         Path startDirectory = Path.of("").toAbsolutePath();
         return file.startsWith(startDirectory) ? startDirectory.relativize(file) : file;
-    }
-
-    /** Returns the top-level command of a subcommand at any depth. */
-    public static SkepCommand of(CommandSpec command) {
-        return (SkepCommand) command.root().userObject();
     }
 
     /** Prints a progress message on standard error, unless a live display is open. */
@@ -190,10 +164,6 @@ public final class SkepCommand {
 
     public boolean hasChanged() {
         return changed;
-    }
-
-    boolean isHelpRequested() {
-        return help;
     }
 
     /** Returns whether skep was started under the name {@code docker-machine}. */

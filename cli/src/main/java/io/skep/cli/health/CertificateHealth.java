@@ -1,6 +1,5 @@
 package io.skep.cli.health;
 
-import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;

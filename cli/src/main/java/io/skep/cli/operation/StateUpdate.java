@@ -1,7 +1,7 @@
 package io.skep.cli.operation;
 
-import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.LockOptions;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;

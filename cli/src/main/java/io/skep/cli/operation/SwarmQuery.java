@@ -1,8 +1,8 @@
 package io.skep.cli.operation;
 
+import io.skep.cli.context.StoredSecrets;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
-import io.skep.cli.session.StoredSecrets;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.state.State;

@@ -1,7 +1,6 @@
 package io.skep.cli.rehearsal;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.report.Reporter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.testrunner.SandboxTopologyAdapter;
 import io.skep.drivers.DriverUnavailableException;
@@ -52,11 +51,20 @@ import java.util.stream.Stream;
 
 /** Builds the copy from the state, and applies the pending change to it. The caller removes the copy. */
 public final class Rehearsal {
+    /** Is told how a rehearsal proceeds. */
+    public interface Observer {
+        EventListener display();
+
+        void diagnostics(List<Diagnostic> diagnostics, Sources sources);
+
+        void hint(String text);
+    }
+
     private final PendingChange change;
     private final ClusterCopy copy;
     private final OperationContext real;
     private final Components components;
-    private final Reporter reporter;
+    private final Observer reporter;
     private final StopSignal stop;
     private final boolean simulated;
     private final CopyDifferences differences = new CopyDifferences();
@@ -73,7 +81,7 @@ public final class Rehearsal {
             ClusterCopy copy,
             OperationContext real,
             Components components,
-            Reporter reporter,
+            Observer reporter,
             StopSignal stop,
             boolean simulated) {
         this.change = change;
@@ -214,7 +222,7 @@ public final class Rehearsal {
         return new UserError(summary + ", so the change was not rehearsed:\n"
                 + reasons.map(reason -> reason.indent(2)).collect(Collectors.joining())
                 + "The cause may be a difference from the real cluster:\n"
-                + RehearsalView.differences(differences.all())
+                + RehearsalReport.describe(differences.all())
                 + (simulated ? "" : "\nTo rehearse without running containers, run `skep rehearse -simulated`."));
     }
 

@@ -3,6 +3,7 @@ package io.skep.cli.rehearsal;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,6 +27,7 @@ public record RehearsalReport(
         List<ApplyResult.Failure> failures,
         SortedMap<String, SortedSet<Address>> differences,
         List<Address> notRehearsed) {
+    private static final int LISTED_ADDRESSES = 5;
 
     /** One step, whose status is {@code completed}, {@code failed}, {@code interrupted} or {@code skipped}. */
     public record StepResult(Address address, String title, String status) {}
@@ -52,5 +54,13 @@ public record RehearsalReport(
         public int margin() {
             return up - (managers / 2 + 1);
         }
+    }
+
+    /** Returns one line for each difference. */
+    public static String describe(SortedMap<String, SortedSet<Address>> differences) {
+        StringBuilder lines = new StringBuilder();
+        differences.forEach((text, addresses) ->
+                lines.append("  - " + text + " (" + Wording.list(addresses, LISTED_ADDRESSES) + ")\n"));
+        return lines.toString();
     }
 }

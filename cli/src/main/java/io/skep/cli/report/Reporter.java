@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import io.skep.cli.rehearsal.Rehearsal;
 import io.skep.cli.view.HostMessages;
 import io.skep.cli.view.plan.PlanSummary;
 import io.skep.cli.view.progress.ProgressDisplay;
@@ -13,12 +14,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /** Reports a command's progress and result, either as text or, with {@code -json}, as JSON lines. */
-public interface Reporter extends AutoCloseable {
+public interface Reporter extends Rehearsal.Observer, AutoCloseable {
 
     /** Returns the display that shows progress. */
+    @Override
     ProgressDisplay display();
 
     /** Reports errors and warnings. */
+    @Override
     void diagnostics(List<Diagnostic> diagnostics, Sources sources);
 
     /** Reports diagnostics about the given hosts. Text output prints a warning that holds for several only once. */
@@ -55,6 +58,7 @@ public interface Reporter extends AutoCloseable {
     void outputs(SortedMap<String, Value> outputs);
 
     /** Prints a hint, such as the command to run next. JSON output omits hints. */
+    @Override
     void hint(String text);
 
     @Override

@@ -12,6 +12,7 @@ import io.skep.cli.report.HumanReporter;
 import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.ui.watch.FleetWatcher;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.progress.LiveProgress;
 import io.skep.drivers.host.AccountCheck;
@@ -62,7 +63,7 @@ import java.util.UUID;
  * Holds the topology, state, host connections and reporter for one run of a command that plans or refreshes. Closing
  * the session closes all connections.
  */
-public final class CommandSession implements AutoCloseable {
+public final class CommandSession implements FleetWatcher.Source, AutoCloseable {
     private final SkepCommand skep;
     private final PlanningOptions options;
     private final Reporter reporter;
@@ -171,6 +172,7 @@ public final class CommandSession implements AutoCloseable {
         }
     }
 
+    @Override
     public SkepCommand skep() {
         return skep;
     }
@@ -200,8 +202,10 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /** Loads the topology in the working directory without reporting anything. */
+    @Override
     public LoadedTopology readTopology() {
-        LoadedTopology loaded = LoadedTopology.read(skep, components, options.variables());
+        LoadedTopology loaded =
+                LoadedTopology.read(skep, components, options.variables().inputs(skep.directory()));
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
     }
@@ -212,6 +216,7 @@ public final class CommandSession implements AutoCloseable {
      *
      * @return the shared store, for reading the lock and the journal
      */
+    @Override
     public BackendStateStore startWatching() {
         skep.pinWorkspace();
         BackendStateStore store = backend().store();
@@ -221,6 +226,7 @@ public final class CommandSession implements AutoCloseable {
     }
 
     /** Returns the connections to the hosts. */
+    @Override
     public HostConnections connections() {
         return connections;
     }
@@ -288,7 +294,7 @@ public final class CommandSession implements AutoCloseable {
                 plan,
                 skep,
                 components,
-                options.variables(),
+                options.variables().inputs(skep.directory()),
                 problems -> reporter.diagnostics(problems, TopologySources.of(plan)));
     }
 
@@ -297,6 +303,7 @@ public final class CommandSession implements AutoCloseable {
      *
      * @param resolver computes the sensitive values of the topology or saved plan
      */
+    @Override
     public OperationContext operationContext(ValueResolver resolver, EventListener listener) {
         return new OperationContext(
                 skep.directory(),
@@ -346,6 +353,7 @@ public final class CommandSession implements AutoCloseable {
         return refreshUnderLock;
     }
 
+    @Override
     public StateStore store() {
         if (lockedStore.isPresent()) {
             return lockedStore.get();

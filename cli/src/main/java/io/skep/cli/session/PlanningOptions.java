@@ -1,7 +1,5 @@
 package io.skep.cli.session;
 
-import io.skep.cli.context.LockOptions;
-import io.skep.cli.context.VariableOptions;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.PlanOptions.Mode;
 import io.skep.plans.failure.UserError;

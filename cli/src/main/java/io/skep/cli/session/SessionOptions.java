@@ -24,7 +24,7 @@ public final class SessionOptions {
     private final OutputOptions output = new OutputOptions();
 
     public SkepCommand skep() {
-        return SkepCommand.of(command);
+        return RootCommand.of(command);
     }
 
     public PlanningOptions planning() {

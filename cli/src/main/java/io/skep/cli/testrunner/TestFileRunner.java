@@ -3,6 +3,7 @@ package io.skep.cli.testrunner;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
@@ -15,6 +16,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Executes the runs of one test file in a shared sandbox, and then destroys the resources that they created. */
 final class TestFileRunner {
@@ -22,6 +24,7 @@ final class TestFileRunner {
     private final SkepCommand skep;
     private final List<VariableInput> cliVariables;
     private final TestReporter reporter;
+    private final Function<Plan, Value> planValue;
     private final TestFile file;
     private final TestSandbox sandbox;
     private final TreeMap<String, Value> runOutputs = new TreeMap<>();
@@ -32,11 +35,13 @@ final class TestFileRunner {
             SkepCommand skep,
             List<VariableInput> cliVariables,
             TestReporter reporter,
+            Function<Plan, Value> planValue,
             TestFile file,
             TestSandbox sandbox) {
         this.skep = skep;
         this.cliVariables = cliVariables;
         this.reporter = reporter;
+        this.planValue = planValue;
         this.file = file;
         this.sandbox = sandbox;
     }
@@ -57,7 +62,7 @@ final class TestFileRunner {
 
     private TestRunResult execute(TestRun run) throws InterruptedException {
         reporter.started(file, run);
-        TestRunExecutor executor = new TestRunExecutor(skep, sandbox, run, new Entries(runOutputs));
+        TestRunExecutor executor = new TestRunExecutor(skep, sandbox, run, new Entries(runOutputs), planValue);
         TestRunResult result = executor.execute(file, cliVariables);
         sandbox.clearFaults();
         runOutputs.put(run.name(), new Entries(result.outputs()));

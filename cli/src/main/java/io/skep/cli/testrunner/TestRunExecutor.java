@@ -2,8 +2,6 @@ package io.skep.cli.testrunner;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.SkepVersion;
-import io.skep.cli.view.plan.PlanJson;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.config.Directives.Check;
@@ -34,7 +32,6 @@ import io.skep.plans.testing.TestFile;
 import io.skep.plans.testing.TestReferenceValidator;
 import io.skep.plans.testing.TestRun;
 import io.skep.plans.testing.TestRunResult;
-import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -43,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Executes one {@code run} block of a test file: loads the topology, injects the simulated events of its {@code world}
@@ -55,6 +53,7 @@ final class TestRunExecutor {
     private final TestRun run;
     private final RunEvaluation evaluation;
     private final Entries runOutputs;
+    private final Function<Plan, Value> planValue;
     private Optional<LoadedTopology> loadedTopology = Optional.empty();
     private Optional<Topology> topology = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
@@ -64,11 +63,13 @@ final class TestRunExecutor {
      *
      * @param runOutputs the outputs of earlier runs, by run name
      */
-    TestRunExecutor(SkepCommand skep, TestSandbox sandbox, TestRun run, Entries runOutputs) {
+    TestRunExecutor(
+            SkepCommand skep, TestSandbox sandbox, TestRun run, Entries runOutputs, Function<Plan, Value> planValue) {
         this.skep = skep;
         this.sandbox = sandbox;
         this.run = run;
         this.runOutputs = runOutputs;
+        this.planValue = planValue;
         this.evaluation =
                 new RunEvaluation(run.expectedFailures(), sandbox.components().blocks());
     }
@@ -212,11 +213,10 @@ final class TestRunExecutor {
         if (policies.isEmpty()) {
             return true;
         }
-        Value planValue =
-                JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()));
+        Value checked = planValue.apply(createdPlan);
         boolean passed = true;
         for (Policy policy : policies) {
-            List<Diagnostic> violations = policy.check(planValue);
+            List<Diagnostic> violations = policy.check(checked);
             passed &= violations.stream().noneMatch(violation -> violation.severity() == Severity.ERROR);
             if (!violations.isEmpty() && !evaluation.acceptIfExpected("policy." + policy.name())) {
                 violations.forEach(evaluation::report);
@@ -250,7 +250,7 @@ final class TestRunExecutor {
         }
         if (evaluation.canContinue()) {
             AssertionCheck assertions = new AssertionCheck(
-                    snapshot.expressionSession(expressions, runOutputs, sandbox.hostNames(), plan),
+                    snapshot.expressionSession(expressions, runOutputs, sandbox.hostNames(), plan.map(planValue)),
                     evaluation,
                     run.applies());
             run.assertions().forEach(assertions::check);

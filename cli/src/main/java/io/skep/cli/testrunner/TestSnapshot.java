@@ -1,7 +1,5 @@
 package io.skep.cli.testrunner;
 
-import io.skep.cli.context.SkepVersion;
-import io.skep.cli.view.plan.PlanJson;
 import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.eval.ExpressionSession;
@@ -13,7 +11,6 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -92,14 +89,12 @@ final class TestSnapshot {
      * @param runOutputs the outputs of earlier runs, by run name
      */
     ExpressionSession expressionSession(
-            ExpressionSession topologySession, Entries runOutputs, List<String> hosts, Optional<Plan> plan) {
+            ExpressionSession topologySession, Entries runOutputs, List<String> hosts, Optional<Value> plan) {
         TreeMap<String, Value> extraScope = new TreeMap<>();
         extraScope.put("output", new Entries(outputs()));
         extraScope.put("run", runOutputs);
         extraScope.put("world", Entries.NONE.with("hosts", Values.texts(hosts)));
-        plan.ifPresent(createdPlan -> extraScope.put(
-                "plan",
-                JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(createdPlan, Optional.empty()))));
+        plan.ifPresent(value -> extraScope.put("plan", value));
         return topologySession.withKnownValues(deferred::resolveKnown, extraScope);
     }
 }

@@ -2,6 +2,10 @@ package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.report.CompositeTestReporter;
+import io.skep.cli.report.HumanTestReporter;
+import io.skep.cli.report.JsonTestReporter;
+import io.skep.cli.report.JunitTestReporter;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.core.runtime.Redactor;

@@ -2,6 +2,7 @@ package io.skep.cli.command.connect;
 
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
@@ -42,7 +43,7 @@ public final class ContextCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         String topology = skep.state()
                 .map(State::topology)

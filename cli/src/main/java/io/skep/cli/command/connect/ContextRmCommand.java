@@ -2,6 +2,7 @@ package io.skep.cli.command.connect;
 
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,7 +26,7 @@ public final class ContextRmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         TlsEngines.contexts(skep).remove(name);
         skep.context().out().println("Removed Docker context \"" + name + "\".");
         return ExitCode.SUCCESS.number();

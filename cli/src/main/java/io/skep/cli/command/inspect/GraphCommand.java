@@ -4,10 +4,10 @@ import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
 import io.skep.cli.graph.DotRenderer;
 import io.skep.cli.graph.MermaidRenderer;
 import io.skep.cli.graph.SvgRenderer;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.graph.DependencyGraph;
@@ -76,7 +76,7 @@ public final class GraphCommand implements Callable<Integer> {
     private Optional<Topology> loadTopology() {
         CommandContext context = skep.context();
         Components components = context.components().get();
-        LoadedTopology loaded = LoadedTopology.read(skep, components, variables);
+        LoadedTopology loaded = LoadedTopology.read(skep, components, variables.inputs(skep.directory()));
         DiagnosticRenderer renderer = new DiagnosticRenderer(
                 loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
         loaded.problems().forEach(problem -> context.err().println(renderer.render(problem)));

@@ -2,7 +2,8 @@ package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
+import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.HistoryJson;
 import io.skep.cli.view.HistoryView;
@@ -50,7 +51,7 @@ public final class HistoryCommand implements Callable<Integer> {
         if (limit < 0) {
             throw new UserError("Invalid value -limit=" + limit + ": expected a number of runs, or 0 for all.");
         }
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         RunHistory history = BackendConfig.current(skep, variables.inputs(skep.directory()))
                 .store()
                 .history();

@@ -1,6 +1,7 @@
 package io.skep.cli.command.operate;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.BackupsView;
 import io.skep.plans.core.encryption.StateEncryption;
@@ -34,7 +35,7 @@ public final class SwarmBackupsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         StateEncryption encryption = skep.backend().encryption();
         List<String> errors = new ArrayList<>();
         SortedMap<String, BackupMetadata> verified = new TreeMap<>();

@@ -2,8 +2,8 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
 import io.skep.cli.report.ConfirmationPrompt;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.store.Leases;
 import io.skep.plans.core.store.LockHolder;

@@ -2,7 +2,8 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
+import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.state.LockRecord;
@@ -41,7 +42,7 @@ public final class LockShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         Leases leases = BackendConfig.current(skep, variables.inputs(skep.directory()))
                 .store()
                 .leases();

@@ -1,6 +1,7 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.store.Generations.Generation;
@@ -25,7 +26,7 @@ public final class StateGenerationsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         List<Generation> generations = skep.store().generations().list();
         if (generations.isEmpty()) {
             skep.context().out().println("No state exists yet.");

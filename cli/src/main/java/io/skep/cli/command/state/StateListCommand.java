@@ -1,6 +1,7 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
@@ -31,7 +32,7 @@ public final class StateListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         skep.state()
                 .map(State::resources)
                 .ifPresent(resources -> resources.keySet().stream()

@@ -1,9 +1,9 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.BackendOptions;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.BackendOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.local.LocalStateStore;

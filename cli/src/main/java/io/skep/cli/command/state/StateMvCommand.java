@@ -1,8 +1,9 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.LockOptions;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateAddresses;
@@ -51,7 +52,7 @@ public final class StateMvCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         PrintWriter out = skep.context().out();
         Map<Address, Address> moves = new LinkedHashMap<>();
         StateUpdate.apply(skep, lock, "state mv " + from + " " + to, dryRun, state -> {

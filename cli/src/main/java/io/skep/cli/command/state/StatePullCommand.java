@@ -3,6 +3,7 @@ package io.skep.cli.command.state;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.keys.PulledState;
 import io.skep.plans.core.state.State;
@@ -29,7 +30,7 @@ public final class StatePullCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         BackendStateStore store = skep.store();
         State state = store.load().orElseThrow(StateUpdate::noStateError);
         store.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));

@@ -1,8 +1,9 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.Workspaces;
+import io.skep.cli.session.LockOptions;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.keys.PulledState;
@@ -45,7 +46,7 @@ public final class StatePushCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         BackendStateStore store = skep.store();
         String name = file.equals("-") ? "standard input" : file;
         PulledState document = PulledState.parse(readDocument(skep));

@@ -1,8 +1,8 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.BackendOptions;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.BackendOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.state.State;

@@ -1,8 +1,9 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.LockOptions;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateAddresses;
@@ -42,7 +43,7 @@ public final class StateRmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         TreeSet<Address> matched = new TreeSet<>();
         StateUpdate.apply(skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> {
             addresses.forEach(argument -> matched.addAll(StateAddresses.resolve(argument, state)));

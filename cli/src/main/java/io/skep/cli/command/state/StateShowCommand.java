@@ -1,6 +1,7 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.StateView;
@@ -30,7 +31,7 @@ public final class StateShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         SortedMap<Address, ResourceState> resources =
                 skep.state().map(State::resources).orElseGet(TreeMap::new);
         ResourceState resource = resources.values().stream()

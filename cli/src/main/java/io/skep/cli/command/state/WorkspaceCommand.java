@@ -1,11 +1,12 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.session.CommandGroup;
+import io.skep.cli.session.LockOptions;
+import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.remote.StateOwner;
 import io.skep.plans.core.config.VariableInput;
@@ -69,7 +70,7 @@ public final class WorkspaceCommand extends CommandGroup {
                     boolean force,
             @Mixin VariableOptions variables) {
         Workspace workspace = workspaceNamed(name);
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         Workspaces workspaces = force
                 ? Workspaces.of(skep, variables.inputs(skep.directory()))
                 : workspace.isDefault() ? Workspaces.local(skep) : workspaces(variables);
@@ -96,7 +97,7 @@ public final class WorkspaceCommand extends CommandGroup {
             @Mixin LockOptions lock,
             @Mixin VariableOptions variables)
             throws InterruptedException {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         Workspace workspace = workspaceNamed(name);
         if (workspace.isDefault()) {
             throw new UserError("The workspace \"default\" cannot be deleted.");
@@ -134,17 +135,17 @@ public final class WorkspaceCommand extends CommandGroup {
         if (resourceCount > 0) {
             throw new UserError("Workspace \"" + name + "\" still has " + resourceCount
                     + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " "
-                    + SkepCommand.of(spec).invocation() + " destroy`, or use -force to leave them running unmanaged.");
+                    + RootCommand.of(spec).invocation() + " destroy`, or use -force to leave them running unmanaged.");
         }
     }
 
     private Workspaces workspaces(VariableOptions variables) {
-        SkepCommand skep = SkepCommand.of(spec);
+        SkepCommand skep = RootCommand.of(spec);
         return Workspaces.ofBackendOrLocal(skep, variables.inputs(skep.directory()));
     }
 
     private void switchTo(Workspace workspace, Workspaces workspaces) {
-        String override = SkepCommand.of(spec).context().environment().getOrDefault(Workspace.VARIABLE, "");
+        String override = RootCommand.of(spec).context().environment().getOrDefault(Workspace.VARIABLE, "");
         if (!override.isEmpty()) {
             throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "="
                     + override + ". Unset it to select another workspace.");
@@ -155,7 +156,7 @@ public final class WorkspaceCommand extends CommandGroup {
     }
 
     private Workspace current() {
-        return SkepCommand.of(spec).workspace();
+        return RootCommand.of(spec).workspace();
     }
 
     private Workspace workspaceNamed(String name) {
@@ -163,11 +164,11 @@ public final class WorkspaceCommand extends CommandGroup {
     }
 
     private String commandLine(String args) {
-        return SkepCommand.of(spec).invocation() + " workspace " + args;
+        return RootCommand.of(spec).invocation() + " workspace " + args;
     }
 
     private void print(String line) {
-        SkepCommand.of(spec).context().out().println(line);
-        SkepCommand.of(spec).context().out().flush();
+        RootCommand.of(spec).context().out().println(line);
+        RootCommand.of(spec).context().out().flush();
     }
 }

@@ -3,7 +3,7 @@ package io.skep.cli.command.tools;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.failure.UserError;
@@ -117,7 +117,8 @@ public final class BundleCommand implements Callable<Integer> {
 
     private Optional<Topology> loadTopology() {
         CommandContext context = skep.context();
-        LoadedTopology loaded = LoadedTopology.read(skep, context.components().get(), variables);
+        LoadedTopology loaded =
+                LoadedTopology.read(skep, context.components().get(), variables.inputs(skep.directory()));
         DiagnosticRenderer renderer = new DiagnosticRenderer(
                 loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
         loaded.problems().forEach(problem -> context.err().println(renderer.render(problem)));

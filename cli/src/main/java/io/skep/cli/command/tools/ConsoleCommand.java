@@ -2,7 +2,7 @@ package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.view.diff.OutputView;

@@ -2,19 +2,25 @@ package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
+import io.skep.cli.context.SkepVersion;
+import io.skep.cli.report.CompositeTestReporter;
+import io.skep.cli.report.HumanTestReporter;
+import io.skep.cli.report.JsonTestReporter;
+import io.skep.cli.report.JunitTestReporter;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.testrunner.CompositeTestReporter;
-import io.skep.cli.testrunner.HumanTestReporter;
-import io.skep.cli.testrunner.JsonTestReporter;
-import io.skep.cli.testrunner.JunitTestReporter;
 import io.skep.cli.testrunner.TestReporter;
 import io.skep.cli.testrunner.TestSuiteRunner;
+import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.testing.TestFiles;
+import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,7 +77,8 @@ public final class TestCommand implements Callable<Integer> {
         if (testFiles.problems().hasErrors()) {
             return ExitCode.FAILED.number();
         }
-        boolean success = new TestSuiteRunner(skep, variables.inputs(skep.directory()), reporter)
+        boolean success = new TestSuiteRunner(
+                        skep, variables.inputs(skep.directory()), reporter, TestCommand::planValue)
                 .run(testFiles.files())
                 .isSuccess();
         return (success ? ExitCode.SUCCESS : ExitCode.FAILED).number();
@@ -95,5 +102,9 @@ public final class TestCommand implements Callable<Integer> {
                         context.err(),
                         context.terminal().apply(noColor).style(),
                         verbose);
+    }
+
+    private static Value planValue(Plan plan) {
+        return JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(plan, Optional.empty()));
     }
 }

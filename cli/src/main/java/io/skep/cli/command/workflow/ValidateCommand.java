@@ -4,7 +4,7 @@ import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.VariableOptions;
+import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.DiagnosticJson;

@@ -1,15 +1,20 @@
 package io.skep.cli.ui.watch;
 
+import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.StoredSecrets;
 import io.skep.cli.health.ClusterReading;
-import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.StoredSecrets;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.refresh.RefreshOperation;
+import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.StateStore;
+import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.resource.Address;
 import io.skep.provision.doctor.Finding;
 import io.skep.swarm.status.ServiceStatus;
@@ -46,10 +51,26 @@ public final class FleetWatcher implements AutoCloseable {
         List<Finding> run(Topology topology, LoadedTopology loaded) throws InterruptedException;
     }
 
+    /** Where the topology, the state and the hosts are read from. */
+    public interface Source {
+        SkepCommand skep();
+
+        /** Returns the shared store, for reading the lock and the journal. */
+        BackendStateStore startWatching();
+
+        StateStore store();
+
+        LoadedTopology readTopology();
+
+        HostConnections connections();
+
+        OperationContext operationContext(ValueResolver resolver, EventListener listener);
+    }
+
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Map<String, Poller<LogTail>> logs = new ConcurrentHashMap<>();
-    private final CommandSession session;
+    private final Source session;
     private final Intervals intervals;
     private final Diagnosis diagnosis;
     private final Pace clock;
@@ -61,7 +82,7 @@ public final class FleetWatcher implements AutoCloseable {
     private final Poller<List<Finding>> doctor;
 
     /** Creates a watcher for a topology that was read without errors. Fails if the backend cannot be read. */
-    public FleetWatcher(CommandSession session, LoadedTopology loaded, Intervals intervals, Diagnosis diagnosis) {
+    public FleetWatcher(Source session, LoadedTopology loaded, Intervals intervals, Diagnosis diagnosis) {
         this.session = session;
         this.intervals = intervals;
         this.diagnosis = diagnosis;

@@ -2,7 +2,6 @@ package io.skep.cli.ui.watch;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.health.RunningOperation;
-import io.skep.cli.session.CommandSession;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
@@ -16,7 +15,7 @@ import java.util.TreeMap;
 /** Reads the lock, the journal and the state, without taking the lock. One thread uses it at a time. */
 final class StateWatcher {
 
-    private final CommandSession session;
+    private final FleetWatcher.Source session;
     private final BackendStateStore store;
 
     private LoadedTopology loaded;
@@ -24,7 +23,7 @@ final class StateWatcher {
     private Optional<State> finishedState = Optional.empty();
     private Optional<Long> serial;
 
-    StateWatcher(CommandSession session, LoadedTopology loaded) {
+    StateWatcher(FleetWatcher.Source session, LoadedTopology loaded) {
         this.session = session;
         this.store = session.startWatching();
 

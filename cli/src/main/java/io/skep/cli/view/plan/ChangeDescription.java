@@ -1,11 +1,11 @@
 package io.skep.cli.view.plan;
 
+import io.skep.cli.health.StatusWording;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRow;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.cli.view.diff.DifferenceTree;
-import io.skep.cli.view.diff.StatusWording;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.plan.PlanMetadata;

@@ -1,4 +1,4 @@
-package io.skep.cli.context;
+package io.skep.cli.session;
 
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.text.SourceRange;

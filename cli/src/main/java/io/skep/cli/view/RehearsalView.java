@@ -1,5 +1,6 @@
-package io.skep.cli.rehearsal;
+package io.skep.cli.view;
 
+import io.skep.cli.rehearsal.RehearsalReport;
 import io.skep.cli.simulation.SimulatorDifference;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
@@ -9,14 +10,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Renders the report of a rehearsal as text or JSON. */
 public final class RehearsalView {
-    private static final int LISTED_ADDRESSES = 5;
 
     private RehearsalView() {}
 
@@ -39,7 +37,7 @@ public final class RehearsalView {
         sections.add("Not reproduced:\n"
                 + generalDifferences(report).stream()
                         .map(text -> "  - " + text + "\n")
-                        .collect(Collectors.joining()) + differences(report.differences()));
+                        .collect(Collectors.joining()) + RehearsalReport.describe(report.differences()));
         if (!report.notRehearsed().isEmpty()) {
             sections.add("Not rehearsed, because the copy does not have what changes:\n"
                     + report.notRehearsed().stream()
@@ -122,14 +120,6 @@ public final class RehearsalView {
                 .with(
                         "not_rehearsed",
                         report.notRehearsed().stream().map(Address::toString).toList());
-    }
-
-    /** Returns one line for each difference. */
-    static String differences(SortedMap<String, SortedSet<Address>> differences) {
-        StringBuilder lines = new StringBuilder();
-        differences.forEach((text, addresses) ->
-                lines.append("  - " + text + " (" + Wording.list(addresses, LISTED_ADDRESSES) + ")\n"));
-        return lines.toString();
     }
 
     private static List<String> generalDifferences(RehearsalReport report) {

@@ -1,5 +1,6 @@
-package io.skep.cli.context;
+package io.skep.cli.session;
 
+import io.skep.cli.context.BackendConfig;
 import io.skep.plans.core.config.VariableInput;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -27,16 +28,16 @@ public final class BackendOptions {
 
     /** Returns the topology's backend with the currently configured keys. */
     public BackendConfig backend() {
-        return BackendConfig.current(SkepCommand.of(command), inputs());
+        return BackendConfig.current(RootCommand.of(command), inputs());
     }
 
     /** Returns the variables from the command line. */
     public List<VariableInput> inputs() {
-        return variables.inputs(SkepCommand.of(command).directory());
+        return variables.inputs(RootCommand.of(command).directory());
     }
 
     /** Prints a line to standard output. */
     public void print(String line) {
-        SkepCommand.of(command).context().out().println(line);
+        RootCommand.of(command).context().out().println(line);
     }
 }

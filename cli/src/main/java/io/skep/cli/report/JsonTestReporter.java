@@ -1,7 +1,8 @@
-package io.skep.cli.testrunner;
+package io.skep.cli.report;
 
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.testrunner.TestReporter;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.plans.hcl.diagnostic.Diagnostic;

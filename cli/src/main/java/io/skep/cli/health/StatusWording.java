@@ -1,4 +1,4 @@
-package io.skep.cli.view.diff;
+package io.skep.cli.health;
 
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.resource.Address;

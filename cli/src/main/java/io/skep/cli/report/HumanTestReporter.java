@@ -1,6 +1,7 @@
-package io.skep.cli.testrunner;
+package io.skep.cli.report;
 
 import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.testrunner.TestReporter;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.StateView;
 import io.skep.plans.core.plan.Plan;

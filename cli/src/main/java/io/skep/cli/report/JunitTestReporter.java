@@ -1,5 +1,6 @@
-package io.skep.cli.testrunner;
+package io.skep.cli.report;
 
+import io.skep.cli.testrunner.TestReporter;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;

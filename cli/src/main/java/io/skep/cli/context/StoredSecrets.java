@@ -1,4 +1,4 @@
-package io.skep.cli.session;
+package io.skep.cli.context;
 
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
