@@ -441,6 +441,7 @@
           <configuration>
             <projectType>application</projectType>
             <includeProvidedScope>false</includeProvidedScope>
+            <excludeArtifactId>cli-parent,cli-system-tests</excludeArtifactId>
             <outputFormat>json</outputFormat>
             <outputDirectory>${maven.multiModuleProjectDirectory}/target/notices</outputDirectory>
             <outputName>skep-${project.version}.cdx</outputName>
@@ -485,7 +486,7 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <!-- What bin/stage.sh puts beside the jars of cli and of the drivers. -->
+      <!-- What bin/stage.sh puts beside the jars of cli/app and of the drivers. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -650,8 +651,8 @@
                   <ignoredNonTestScopedDependencies>
                     <!-- It has supertypes of the AWS SDK classes that skep uses. -->
                     <dependency>software.amazon.awssdk:utils</dependency>
-                    <!-- Only the tests of cli use it, but test scope there would hide it from swarm at run time. -->
-                    <dependency>com.networknt:json-schema-validator</dependency>
+                    <!-- Every submodule of cli inherits the four modules, also one that uses them only in tests. -->
+                    <dependency>io.skep:*</dependency>
                     <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                   </ignoredNonTestScopedDependencies>
                 </configuration>

@@ -16,7 +16,7 @@ trap 'rm -rf "$work"' EXIT
 
 "$home/skep" version >/dev/null # build first, if need be
 installation=$home/cli/target/builds/$(cat "$home/cli/target/builds/current")
-"$installation/runtime/bin/javac" -cp "$installation/lib/*" -d "$work/classes" "$home"/cli/src/test/java/io/skep/cli/idle/Idle{Skep,Step,Rule}.java
+"$installation/runtime/bin/javac" -cp "$installation/lib/*" -d "$work/classes" "$home"/cli/system-tests/src/test/java/io/skep/cli/idle/Idle{Skep,Step,Rule}.java
 # The launcher itself, so that the JVM has the same options and start-up cache.
 idle_launcher="skep_installation='$installation'
 $(sed "s|\"\$skep_class_path\" io.skep.cli.Main|\"\$skep_class_path:$work/classes\" io.skep.cli.idle.IdleSkep|" "$installation/libexec/launch.sh")"

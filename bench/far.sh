@@ -13,7 +13,7 @@ create_hosts 3 "with_engine = true" "engine { preload = [\"$image\"] }"
 start_proxy() {
     local index
     mkfifo "$work/ports"
-    "$JAVA_HOME/bin/java" "$home/cli/src/test/java/io/skep/cli/bench/DelayProxy.java" "$1" "${addresses[@]}" >"$work/ports" &
+    "$JAVA_HOME/bin/java" "$home/cli/system-tests/src/test/java/io/skep/cli/bench/DelayProxy.java" "$1" "${addresses[@]}" >"$work/ports" &
     background+=($!)
     read -r -a ports <"$work/ports"
     rm "$work/ports"

@@ -100,7 +100,7 @@ find_maven() {
 # build_jars MAVEN-ARGUMENT...: every module's jar, and beside it the libraries that it needs now and no older ones.
 build_jars() (
     cd "$home"
-    for built in ./*/target ./*/target/quick drivers/*/target drivers/*/target/quick; do rm -rf "$built/lib" "$built"/*.jar; done
+    for built in ./*/target ./*/target/quick ./*/*/target ./*/*/target/quick; do rm -rf "$built/lib" "$built"/*.jar; done
     mvn -B -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -T 1C package "$@"
 )
 

@@ -8,9 +8,18 @@
     <version>0.1.0</version>
   </parent>
 
-  <artifactId>cli</artifactId>
+  <artifactId>cli-parent</artifactId>
+  <packaging>pom</packaging>
   <name>skep cli</name>
-  <description>The command line: parses arguments and prints output.</description>
+  <description>The only modules that see all the others.</description>
+
+  <modules>
+    <module>operations</module>
+    <module>machine</module>
+    <module>ui</module>
+    <module>app</module>
+    <module>system-tests</module>
+  </modules>
 
   <dependencies>
     <dependency>
@@ -30,115 +39,24 @@
       <artifactId>swarm</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <!-- Generates the man pages; it is not shipped. -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli-codegen</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.elk</groupId>
-      <artifactId>org.eclipse.elk.alg.layered</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.elk</groupId>
-      <artifactId>org.eclipse.elk.core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.elk</groupId>
-      <artifactId>org.eclipse.elk.graph</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.emf</groupId>
-      <artifactId>org.eclipse.emf.common</artifactId>
-    </dependency>
-    <!-- ELK needs it at run time, but does not declare it. -->
-    <dependency>
-      <groupId>org.eclipse.xtext</groupId>
-      <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-api</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chromium-driver</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-remote-driver</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- For skep init -example. By name, so that no state, key or image of a run in the checkout is packed. -->
-      <resource>
-        <directory>../examples</directory>
-        <targetPath>io/skep/cli/init/examples</targetPath>
-        <includes>
-          <include>*/README.md</include>
-          <include>**/*.hcl</include>
-          <include>*/modules/*/*.tftpl</include>
-          <include>blue-green/modules/haproxy/switch.sh</include>
-          <include>https/app/Dockerfile</include>
-          <include>https/app/serve.sh</include>
-          <include>https/app/www/index.html</include>
-          <include>stack/*.compose.yaml</include>
-          <include>stack/password.txt</include>
-          <include>yaml/topology.yaml</include>
-          <include>shop/production.skepvars</include>
-          <include>images/make-image.sh</include>
-        </includes>
-        <excludes>
-          <exclude>**/.skep/**</exclude>
-        </excludes>
-      </resource>
-    </resources>
+    <plugins>
+      <!-- Only app is staged. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>runtime-jars</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -1,4 +1,4 @@
-// Paths are relative to cli, from where bin/lint-ui.sh runs ESLint.
+// Paths are relative to cli/ui, from where bin/lint-ui.sh runs ESLint.
 import js from "@eslint/js";
 import globals from "globals";
 

@@ -32,7 +32,7 @@ class FieldReferenceTest {
 
     @Test
     void the_field_reference_matches_the_schemas() throws IOException {
-        Path page = Path.of("..", "docs", "reference", "fields.md");
+        Path page = Path.of(System.getProperty("skep.home"), "docs", "reference", "fields.md");
         String expected = render(Components.real().blocks());
         if ("write".equals(System.getProperty("skep.docs"))) {
             Files.writeString(page, expected);

@@ -23,7 +23,7 @@ class LauncherLocaleTest {
         Path java = Files.createDirectories(installation.resolve("runtime/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\necho \"${LC_ALL:-${LC_CTYPE:-$LANG}}\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-        ProcessBuilder launcher = new ProcessBuilder("sh", "packaging/src/launcher/launch.sh");
+        ProcessBuilder launcher = new ProcessBuilder("sh", "../packaging/src/launcher/launch.sh");
         launcher.environment().clear();
         launcher.environment().putAll(Map.of("skep_installation", installation.toString(), variable, value));
 

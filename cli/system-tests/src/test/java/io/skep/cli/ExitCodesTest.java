@@ -31,10 +31,12 @@ class ExitCodesTest {
 
     @Test
     void the_table_lists_every_code() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("..", "docs", "reference", "exit-codes.md")).stream()
-                .filter(line -> line.matches("\\| \\d+ \\|.*"))
-                .map(line -> line.substring(1, line.indexOf('|', 1)).strip())
-                .toList();
+        List<String> rows =
+                Files.readAllLines(Path.of(System.getProperty("skep.home"), "docs", "reference", "exit-codes.md"))
+                        .stream()
+                        .filter(line -> line.matches("\\| \\d+ \\|.*"))
+                        .map(line -> line.substring(1, line.indexOf('|', 1)).strip())
+                        .toList();
 
         assertThat(rows)
                 .containsAll(Arrays.stream(ExitCode.values())

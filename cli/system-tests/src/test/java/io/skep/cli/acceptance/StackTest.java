@@ -88,7 +88,7 @@ class StackTest {
             """;
 
     private static final Path COMPOSE_FILES =
-            Path.of(System.getProperty("skep.home"), "cli/src/test/resources/compose");
+            Path.of(System.getProperty("skep.home"), "cli/system-tests/src/test/resources/compose");
 
     /** The Compose samples of the simulated tests that need nothing but an image. */
     private static final List<String> SAMPLES = List.of(

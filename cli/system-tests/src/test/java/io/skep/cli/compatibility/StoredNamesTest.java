@@ -82,8 +82,9 @@ class StoredNamesTest {
 
     private static boolean isMainCode(JavaClass type) {
         String file = type.getName().replaceFirst("[$].*", "").replace('.', '/') + ".java";
-        String module = type.getPackageName().split("[.]", -1)[2];
-        return Files.exists(Path.of("..", module, "src/main/java", file));
+        return Stream.of("plans", "drivers", "provision", "swarm", "cli/operations", "cli/machine", "cli/ui", "cli/app")
+                .anyMatch(module ->
+                        Files.exists(Path.of(System.getProperty("skep.home"), module, "src/main/java", file)));
     }
 
     /**

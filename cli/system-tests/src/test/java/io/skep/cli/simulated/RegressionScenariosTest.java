@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RegressionScenariosTest {
 
     static List<Path> scenarios() throws IOException {
-        try (Stream<Path> files =
-                Files.list(Path.of(System.getProperty("skep.home")).resolve("cli/src/test/resources/scenarios"))) {
+        try (Stream<Path> files = Files.list(
+                Path.of(System.getProperty("skep.home")).resolve("cli/system-tests/src/test/resources/scenarios"))) {
             return files.sorted().toList();
         }
     }
