@@ -73,7 +73,8 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void an_example_produces_its_expected_plan(Path example) throws IOException {
-        String text = PlanView.render(planFromEmptyState(example), new TreeMap<>(), AnsiStyle.PLAIN);
+        String text = PlanView.render(
+                planFromEmptyState(example), Components.real().types(), new TreeMap<>(), AnsiStyle.PLAIN);
         Path expected = example.resolve("expected.plan");
         if (System.getProperty("skep.examples", "").equals("write")) {
             Files.writeString(expected, text);

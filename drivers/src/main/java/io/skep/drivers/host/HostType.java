@@ -10,6 +10,11 @@ import io.skep.drivers.registry.Drivers;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.Naming;
+import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -25,6 +30,8 @@ import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.local.LocalPaths;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
@@ -41,12 +48,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The {@code host} resource type, which exposes any driver as a resource. */
-public final class HostType implements ResourceType {
+public final class HostType implements ResourceType, Pinning, Listing, Importing, Diffing, Naming, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.HOST;
@@ -169,6 +177,41 @@ public final class HostType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(40, "Hosts", "hosts");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        boolean simulated = copy.simulated();
+        String driver = simulated ? "simulated" : "lab";
+        SortedMap<String, Value> settings = new TreeMap<>();
+        if (Values.textOf(spec, "driver").filter(driver::equals).isPresent()) {
+            settings.putAll(Values.entriesOf(spec, "settings").entries());
+            if (settings.keySet().removeAll(Set.of("publish_ports", "subnet", "address"))) {
+                copy.note("Hosts have other addresses, and publish no ports on this machine.");
+            }
+        } else {
+            // Docker publishes no engine older than 28 for Debian 13.
+            boolean older = copy.realSpecs(copy.address().engine())
+                    .anyMatch(engine -> engine.get("source").equals(Values.text("docker")));
+            if (!simulated) {
+                settings.put("system", Values.text(older ? "debian:bookworm" : "debian:trixie"));
+            }
+            copy.note((simulated
+                            ? "Hosts are simulated"
+                            : "Hosts are Debian " + (older ? 12 : 13) + " containers on this machine")
+                    + ", without the real operating system, size, network or cloud resources.");
+        }
+        return Entries.NONE
+                .with("driver", Values.text(driver))
+                .with("name", spec.get("name"))
+                .with("settings", new Entries(settings))
+                .with("access", Entries.NONE)
+                .with("ready", Values.bool(true));
     }
 
     @Override

@@ -3,9 +3,8 @@ package io.skep.drivers.rules;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -16,11 +15,11 @@ import java.util.List;
  * Warns if the swarm uses a custom data path port that a new host's firewall would block. The cloud firewalls that skep
  * creates allow overlay traffic only on the default port. This rule adds no edges.
  */
-public final class DataPathPortWarning implements OrderRule {
+public final class DataPathPortWarning implements PlanCheck {
     private static final long DEFAULT_PORT = 4789;
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         long port = context.spec(Address.of(Kinds.SWARM, "cluster"))
                 .flatMap(swarm -> Values.longOf(swarm, "data_path_port"))
                 .orElse(DEFAULT_PORT);

@@ -1,9 +1,8 @@
 package io.skep.drivers.rules;
 
 import io.skep.drivers.host.HostType;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -16,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Rejects a plan in which two hosts have the same name or are the same machine. This rule adds no edges. */
-public final class DistinctHosts implements OrderRule {
+public final class DistinctHosts implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> problems = new ArrayList<>();
         Map<String, Address> names = new HashMap<>();
         Map<String, Address> locations = new HashMap<>();

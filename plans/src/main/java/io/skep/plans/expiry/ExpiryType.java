@@ -6,6 +6,8 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -14,11 +16,21 @@ import java.util.List;
 import java.util.Map;
 
 /** The {@code expiry} resource type. It exists only in the state, and a new lifetime keeps its starting time. */
-public final class ExpiryType implements ResourceType {
+public final class ExpiryType implements ResourceType, Rehearsable {
 
     @Override
     public String kind() {
         return Expiry.ADDRESS.kind();
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(10, "Expiry");
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        return false;
     }
 
     @Override

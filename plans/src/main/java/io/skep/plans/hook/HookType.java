@@ -1,6 +1,7 @@
 package io.skep.plans.hook;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
@@ -9,6 +10,9 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
+import io.skep.plans.rehearsal.Sandboxed;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
@@ -17,15 +21,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The {@code hook} resource type. It exists only in the state: its commands are steps of hosts and nodes. */
-public final class HookType implements ResourceType {
+public final class HookType implements ResourceType, Pinning, Sandboxed, Rehearsable {
 
     public static final String KIND = "hook";
 
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(30, "Hooks");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        copy.note("Hooks do not run.");
+        return Hooks.disable(spec);
+    }
+
+    @Override
+    public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
+        return Hooks.disable(spec);
     }
 
     @Override

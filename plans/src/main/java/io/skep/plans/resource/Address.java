@@ -51,6 +51,11 @@ public record Address(String module, String kind, String name, Optional<String> 
                 module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
     }
 
+    /** Parses the value of a reference field, which omits the kind unless it names a module. */
+    public static Address parseReference(String kind, String text) {
+        return parse(text.startsWith(kind + ".") || text.startsWith("module.") ? text : kind + "." + text);
+    }
+
     /**
      * Returns a placeholder address that sorts before all addresses of a kind and after those of earlier kinds, for
      * range queries.

@@ -2,6 +2,11 @@ package io.skep.plans.fake;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.Naming;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -39,7 +44,7 @@ import java.util.TreeMap;
  * <li>{@code on} is the target that the object occupies while it changes.
  * </ul>
  */
-public record FakeType(String kind) implements ResourceType {
+public record FakeType(String kind) implements ResourceType, Listing, Importing, Diffing, Naming, Sequencing {
 
     @Override
     public Schema schema() {

@@ -6,20 +6,26 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
+import io.skep.plans.rehearsal.Sandboxed;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The {@code archive} resource type: an image archive in the format that {@code docker load} reads, stored on the
  * machine that runs skep.
  */
-public final class ArchiveType implements ResourceType {
+public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.ARCHIVE;
@@ -27,6 +33,23 @@ public final class ArchiveType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(20, "Image archives");
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        copy.note("Image archives are not built. Existing files are used as they are.");
+        return false;
+    }
+
+    @Override
+    public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
+        Values.textOf(spec, "file").ifPresent(emptyArchive);
+        return spec.with("build", Value.NOTHING);
     }
 
     @Override

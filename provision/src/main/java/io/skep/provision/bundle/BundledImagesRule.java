@@ -1,9 +1,8 @@
 package io.skep.provision.bundle;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -18,12 +17,12 @@ import java.util.TreeSet;
  * Warns at plan time about a service whose image is not in any bundle. Without the warning, the user would notice only
  * when the service fails to start. Applies only if every engine gets its images from a bundle.
  */
-public final class BundledImagesRule implements OrderRule {
+public final class BundledImagesRule implements PlanCheck {
     /** Starts the name of an image that skep builds and copies to the nodes itself. */
     private static final String BUILT_IMAGE_PREFIX = "localhost:0/";
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
+    public List<Diagnostic> check(PlanContext planContext) {
         return findMissingImages(planContext);
     }
 

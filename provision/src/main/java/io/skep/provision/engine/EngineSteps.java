@@ -22,6 +22,7 @@ import io.skep.provision.engine.step.PreloadImages;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.engine.step.UpdateDockerGroup;
+import io.skep.provision.resource.OnHostType;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,12 +32,6 @@ import java.util.stream.Collectors;
 
 /** Translates a planned change of an engine into the steps that apply it. Has no side effects. */
 public final class EngineSteps {
-
-    /**
-     * The driver of pre-existing hosts, which remain when they are removed from the topology. Hosts of all other
-     * drivers are destroyed with everything on them.
-     */
-    private static final String GENERIC_DRIVER = "generic";
 
     /** The parts of an engine that can change, in the order of their steps. */
     private enum EnginePart {
@@ -224,25 +219,12 @@ public final class EngineSteps {
         Address host = address.host();
         boolean reachable = context.observed(host) instanceof Observed.Present
                 && !(context.observed(address) instanceof Observed.Unreachable);
-        if (!reachable || !hostRemains(context, host)) {
+        if (!reachable || !OnHostType.hostRemains(context, host)) {
             return List.of();
         }
         Step unconfigure = new UnconfigureEngine(address, before);
         boolean uninstalls = Values.textOf(before, EngineSpec.ON_DESTROY).equals(Optional.of(EngineSpec.UNINSTALL));
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
-    }
-
-    /** Returns whether the machine still exists after the plan, even if the topology no longer has it. */
-    public static boolean hostRemains(PlanContext context, Address host) {
-        return switch (context.change(host)) {
-            case Change.Delete(Address _, Entries before, String _) -> isGenericHost(before);
-            case Change.Replace replace -> isGenericHost(replace.before());
-            case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> true;
-        };
-    }
-
-    private static boolean isGenericHost(Entries host) {
-        return Values.textOf(host, "driver").filter(GENERIC_DRIVER::equals).isPresent();
     }
 
     private static Entries observedValues(PlanContext context, Address address) {

@@ -1,6 +1,9 @@
 package io.skep.provision.engine;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PinnedSpec;
@@ -11,6 +14,9 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
+import io.skep.plans.rehearsal.Sandboxed;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -40,15 +46,17 @@ import io.skep.provision.engine.step.UpdateDockerGroup;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ServerCertificate;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The {@code engine} resource type: Docker Engine on a host. {@code engine.x} runs on {@code host.x}. */
-public final class EngineType implements ResourceType {
+public final class EngineType implements ResourceType, Pinning, Importing, Diffing, Sandboxed, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.ENGINE;
@@ -156,6 +164,21 @@ public final class EngineType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(60, "Engines", "engines");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        return copy.simulated() ? spec : EngineCopy.forLab(spec, copy);
+    }
+
+    @Override
+    public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
+        return EngineCopy.forSandbox(spec, emptyArchive);
     }
 
     @Override

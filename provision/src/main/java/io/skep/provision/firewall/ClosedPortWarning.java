@@ -1,8 +1,7 @@
 package io.skep.provision.firewall;
 
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -12,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Warns about a published port that no firewall opens. Opening it on some nodes only is taken to be deliberate. */
-public final class ClosedPortWarning implements OrderRule {
+public final class ClosedPortWarning implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Entries> firewalls = context.desiredAddresses(FirewallType.KIND).stream()
                 .flatMap(firewall -> context.spec(firewall).stream())
                 .filter(spec -> spec.entries().containsKey(FirewallBlock.SWARM_PORTS))

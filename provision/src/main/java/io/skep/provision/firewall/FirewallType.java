@@ -1,13 +1,11 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.failure.UserError;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -16,17 +14,18 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.EngineSteps;
+import io.skep.provision.resource.OnHostType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The {@code firewall} resource type. {@code firewall.x} is the nftables table on {@code host.x}. */
-public final class FirewallType implements ResourceType {
+public final class FirewallType extends OnHostType {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.FIREWALL;
@@ -34,6 +33,17 @@ public final class FirewallType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(50, "Firewalls");
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        copy.note("Firewalls are left out, because their addresses do not apply to the copy.");
+        return false;
     }
 
     @Override
@@ -56,23 +66,10 @@ public final class FirewallType implements ResourceType {
     }
 
     @Override
-    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        Address host = target.address().host();
-        return switch (context.observed(host)) {
-            case Observed.Absent _ -> new Observed.Absent();
-            case Observed.Unreachable unreachable -> unreachable;
-            case Observed.Foreign(String reason, var _) ->
-                new Observed.Unreachable(host + " is not managed by this topology: " + reason);
-            case Observed.Present _ -> {
-                try {
-                    FirewallStatus status =
-                            FirewallStatus.read(context.connectReadOnly(host), host, context.outputs(host));
-                    yield status.has("installed") ? observe(context, target, status) : new Observed.Absent();
-                } catch (RemoteException | UserError failure) {
-                    yield new Observed.Unreachable(String.valueOf(failure.getMessage()));
-                }
-            }
-        };
+    protected Observed read(ReadContext context, RefreshTarget target, Address host)
+            throws RemoteException, InterruptedException {
+        FirewallStatus status = FirewallStatus.read(context.connectReadOnly(host), host, context.outputs(host));
+        return status.has("installed") ? observe(context, target, status) : new Observed.Absent();
     }
 
     /** Rules are not parsed back. The values are those of the spec that renders the host's file. */
@@ -99,33 +96,23 @@ public final class FirewallType implements ResourceType {
     }
 
     @Override
-    public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(resource.address().host()));
+    protected Step configure(Address address, Entries spec) {
+        return new ConfigureFirewall(address, spec);
     }
 
     @Override
-    public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return List.of(new ConfigureFirewall(create.address(), create.after()));
+    protected Step remove(Address address, Entries spec) {
+        return new RemoveFirewall(address);
     }
 
     @Override
-    public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return List.of(new ConfigureFirewall(update.address(), update.after()));
+    protected List<Step> release(Address address) {
+        return List.of(new ReleaseFirewall(address));
     }
 
     @Override
-    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return List.of(removal(delete.address(), context));
-    }
-
-    private static Step removal(Address address, PlanContext context) {
-        Address host = address.host();
-        boolean hostLeaves =
-                context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace;
-        boolean lost = hostLeaves && context.observed(address) instanceof Observed.Unreachable;
-        return EngineSteps.hostRemains(context, host) && !lost
-                ? new RemoveFirewall(address)
-                : new ReleaseFirewall(address);
+    public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
+        return new SimulatedFirewall(files).respond(command);
     }
 
     @Override

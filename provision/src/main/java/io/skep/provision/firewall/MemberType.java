@@ -1,6 +1,7 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -9,6 +10,8 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -24,7 +27,7 @@ import java.util.TreeSet;
  * The {@code firewall_member} resource type: the admission of one host to the swarm ports of every firewall. It is a
  * resource of its own so that it is created, replaced and destroyed with that host, in step with a rolling change.
  */
-public final class MemberType implements ResourceType {
+public final class MemberType implements ResourceType, Diffing, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = "firewall_member";
@@ -45,6 +48,17 @@ public final class MemberType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(50, "Firewalls");
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        copy.note("Firewalls are left out, because their addresses do not apply to the copy.");
+        return false;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.engine.simulated.SimulatedEngine;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.firewall.SimulatedFirewall;
+import io.skep.provision.resource.OnHostType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -92,14 +93,21 @@ public final class SimulatedComputer {
         engine.reboot();
     }
 
-    /** Executes a command from the provision module, or returns empty for any other command. */
+    /** Executes a command for the host itself or its engine, or returns empty for any other command. */
     public synchronized Optional<CommandResult> respond(Command command) {
         return command.line().equals(HostFacts.COMMAND.line())
                 ? Optional.of(new CommandResult(0, facts, ""))
                 : SimulatedInspection.respond(command, diskFull, engine.version(), engine::swarmState)
                         .or(() -> SimulatedAudit.respond(command, files, engine.version(), engine::swarmState))
-                        .or(() -> new SimulatedFirewall(files).respond(command))
                         .or(() -> engine.respond(command));
+    }
+
+    /** Executes a command of one of these kinds of resource, or else any other of the provision module. */
+    public synchronized Optional<CommandResult> respond(Command command, List<OnHostType> kinds) {
+        return kinds.stream()
+                .flatMap(kind -> kind.simulate(command, files).stream())
+                .findFirst()
+                .or(() -> respond(command));
     }
 
     /** Returns the result of the detached command with the given ID, or empty if it has not run. */

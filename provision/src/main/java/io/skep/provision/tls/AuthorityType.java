@@ -7,6 +7,8 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -20,7 +22,7 @@ import java.util.Set;
  * The {@code tls} resource type: the topology's certificate authority (CA). Its private keys are on the machine that
  * runs skep.
  */
-public final class AuthorityType implements ResourceType {
+public final class AuthorityType implements ResourceType, Rehearsable {
 
     /** The name of this type in resource addresses. */
     public static final String KIND = "tls";
@@ -35,6 +37,11 @@ public final class AuthorityType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        return copy.remove(spec, "The copy has a CA of its own.", "ca", "external_ca");
     }
 
     @Override

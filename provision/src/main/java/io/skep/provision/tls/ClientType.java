@@ -3,6 +3,8 @@ package io.skep.provision.tls;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -10,6 +12,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
@@ -26,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The {@code client} resource type: a client certificate that grants access to the engines. */
-public final class ClientType implements ResourceType {
+public final class ClientType implements ResourceType, Diffing, Naming, Rehearsable {
 
     /** The name of this type in resource addresses. */
     public static final String KIND = "client";

@@ -107,7 +107,7 @@ class HostFactsTest {
                         "/proc/1/cgroup",
                         "for tool in apt-get dnf yum zypper apk pacman",
                         "[ -e /proc/net/ip_vs ] || [ -d /sys/module/ip_vs ] || modprobe -n -q ip_vs",
-                        "'/ip_vs[.]ko' \"/lib/modules/$(uname -r)/modules.dep\"",
+                        "/lib/modules/$(uname -r)/modules.dep",
                         "command -v cloud-init");
     }
 

@@ -2,6 +2,10 @@ package io.skep.swarm.build;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Naming;
+import io.skep.plans.core.model.Capabilities.Pinning;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PinnedSpec;
@@ -11,6 +15,9 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
+import io.skep.plans.rehearsal.Sandboxed;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -28,19 +35,21 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * The {@code image} resource type: an image that skep builds from source. Its tag is a digest of the build's inputs, so
  * a change to the source is a change to the name that services use. {@link NodeImagesType} brings it to the nodes.
  */
-public final class ImageType implements ResourceType {
+public final class ImageType implements ResourceType, Pinning, Diffing, Naming, Sequencing, Sandboxed, Rehearsable {
     public static final String KIND = "image";
 
     private final BuilderSetup builderSetup;
@@ -77,6 +86,33 @@ public final class ImageType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(70, "Images");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        return copy.simulated()
+                ? spec
+                : copy.remove(
+                        spec,
+                        "Images are built by the local engine, for its platform.",
+                        ImageSchema.BUILD_HOST,
+                        ImageSchema.PLATFORM);
+    }
+
+    @Override
+    public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
+        Values.textsOf(spec, ImageSchema.PRELOAD).forEach(emptyArchive);
+        Path context = topologyDirectory.resolve(
+                Values.textOf(spec, ImageSchema.CONTEXT).orElseThrow());
+        return spec.with(
+                        ImageSchema.CONTEXT,
+                        Values.text(context.toAbsolutePath().normalize().toString()))
+                .with(ImageSchema.SIMULATED, Values.bool(true));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Pinning;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
@@ -9,6 +11,8 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -36,7 +40,7 @@ import java.util.TreeMap;
  * It has no block: {@link ImagePlacement} derives it. One resource per node lets copies run in parallel, and lets a node
  * wait for its own images only.
  */
-public final class NodeImagesType implements ResourceType {
+public final class NodeImagesType implements ResourceType, Pinning, Sequencing, Rehearsable {
     public static final String KIND = "node_images";
     static final String IMAGES = "images";
     static final String ARCHITECTURES = "architectures";
@@ -87,6 +91,17 @@ public final class NodeImagesType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(70, "Images", "sets of node images");
+    }
+
+    /** The copy derives its own from its services. */
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        return false;
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -18,12 +17,12 @@ import java.util.Optional;
  * Tells the user to save the unlock key when a plan creates or rotates one, and again when it has been applied. skep
  * never stores or prints the key, and a swarm whose managers are all locked is lost without it.
  */
-public final class NewUnlockKey implements OrderRule {
+public final class NewUnlockKey implements PlanCheck {
     private static final String HOW_TO_SAVE = "run `docker swarm unlock-key` on a manager and store the key safely."
             + " If all managers restart, as after a power cut, the swarm is lost without it.";
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         return effect(context.change(Cluster.ADDRESS)).stream()
                 .map(effect -> Diagnostic.warning(
                         "There will be a new unlock key", "This plan " + effect + ". After the apply, " + HOW_TO_SAVE))

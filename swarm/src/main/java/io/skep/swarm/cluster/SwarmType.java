@@ -1,12 +1,16 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -35,7 +39,7 @@ import tools.jackson.databind.JsonNode;
  * first desired manager. A swarm ends when its last manager leaves, so destroying the resource only cleans up a swarm
  * that was left behind.
  */
-public final class SwarmType implements ResourceType {
+public final class SwarmType implements ResourceType, Importing, Diffing, Rehearsable {
 
     /**
      * The observed attribute that marks an abandoned swarm: a run was interrupted before the swarm's first node was
@@ -63,6 +67,19 @@ public final class SwarmType implements ResourceType {
     @Override
     public String kind() {
         return "swarm";
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(80, "Swarm");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        Entries own = copy.remove(spec, "The copy has a CA of its own.", "ca", "external_ca");
+        return copy.simulated()
+                ? own
+                : copy.withLocalLogs(own, Values.textOf(Values.entriesOf(own, "log"), "driver"), "log");
     }
 
     @Override

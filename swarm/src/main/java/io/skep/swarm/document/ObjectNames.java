@@ -14,7 +14,6 @@ public final class ObjectNames {
 
     /** Resolves the stored text of a reference, such as {@code web} or {@code web["a"]}, to an address. */
     public static Address resolveReference(String kind, String text) {
-        boolean qualified = text.startsWith(kind + ".") || text.startsWith("module.");
-        return Address.parse(qualified ? text : kind + "." + text);
+        return Address.parseReference(kind, text);
     }
 }

@@ -1,9 +1,8 @@
 package io.skep.swarm.impact;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
@@ -19,7 +18,7 @@ import java.util.Optional;
  * Warns before a plan parts a service from its data or leaves its tasks without a node, and gives the plan the {@link
  * SwarmImpact} that these warnings come from.
  */
-public final class PlacementWarnings implements OrderRule {
+public final class PlacementWarnings implements PlanCheck {
     private static final int MAX_NAMES = 5;
 
     @Override
@@ -37,7 +36,7 @@ public final class PlacementWarnings implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         PlannedSwarm swarm = new PlannedSwarm(context);
         boolean dissolved =

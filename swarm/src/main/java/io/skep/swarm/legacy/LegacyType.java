@@ -3,6 +3,8 @@ package io.skep.swarm.legacy;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Listing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -11,6 +13,8 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -34,7 +38,7 @@ import java.util.stream.Collectors;
  * set up as {@code docker-machine create --swarm} did. Containers are recognized by skep's labels or, if adopted, by
  * their IDs.
  */
-public final class LegacyType implements ResourceType {
+public final class LegacyType implements ResourceType, Listing, Importing, Rehearsable {
 
     /** The resource kind in addresses. */
     public static final String KIND = "legacy_swarm";
@@ -93,6 +97,17 @@ public final class LegacyType implements ResourceType {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(80, "Swarm", "legacy swarm members");
+    }
+
+    /** A lab host could not keep this away from real systems. */
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        return copy.simulated() || copy.leaveOut();
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -30,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The {@code config_network} resource type: a config-only network on the engine of each listed host, which swarm
  * networks refer to with {@code config_from}. If it is changed outside skep on one host, it is recreated on that host.
  */
-public final class ConfigNetworkType implements ResourceType {
+public final class ConfigNetworkType implements ResourceType, Rehearsable {
 
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {
@@ -41,6 +43,17 @@ public final class ConfigNetworkType implements ResourceType {
     @Override
     public String kind() {
         return "config_network";
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(90, "Networks");
+    }
+
+    /** A lab host could not keep this away from real systems. */
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        return copy.simulated() || copy.leaveOut();
     }
 
     @Override

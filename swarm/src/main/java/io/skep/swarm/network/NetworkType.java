@@ -2,6 +2,9 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
@@ -10,10 +13,13 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
@@ -27,6 +33,7 @@ import io.skep.swarm.manager.OwnedObjects;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -35,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The engine cannot update a network, so every change replaces it. If both networks can exist at once, the new one
  * is created first, services are attached to both while they move, and the deposed network is removed last.
  */
-public final class NetworkType implements ResourceType {
+public final class NetworkType implements ResourceType, Listing, Importing, Naming, Rehearsable {
 
     static final String ID = "network_id";
 
@@ -47,6 +54,47 @@ public final class NetworkType implements ResourceType {
     @Override
     public String kind() {
         return "network";
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(90, "Networks");
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        return !isPredefined(copy.address());
+    }
+
+    /** A macvlan or ipvlan network would bypass a lab host's packet filter. */
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        if (copy.simulated()) {
+            return spec;
+        }
+        boolean isOverlay = Values.textOf(spec, "driver").orElse("overlay").equals("overlay")
+                && spec.get("config_from") instanceof Value.Nothing;
+        Entries overlay = isOverlay
+                ? spec
+                : copy.remove(
+                                spec,
+                                "Every network is an overlay network.",
+                                "driver",
+                                "config_from",
+                                "options",
+                                "ipam_driver",
+                                "ipam_options")
+                        .with("driver", Values.text("overlay"));
+        if (Values.boolOf(overlay, "encrypted").orElse(false)) {
+            copy.note("Overlay traffic is not encrypted, because that depends on this machine's kernel.");
+            return overlay.with("encrypted", Values.bool(false));
+        }
+        return overlay;
+    }
+
+    /** Returns whether every engine has this network from the start. */
+    public static boolean isPredefined(Address network) {
+        return Set.of("host", "bridge", "none").contains(ObjectNames.dockerName(network));
     }
 
     @Override

@@ -7,6 +7,9 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.config.SensitiveAttributes;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -17,6 +20,8 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -62,7 +67,7 @@ import java.util.function.Function;
  * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
  * node ID.
  */
-public final class NodeType implements ResourceType {
+public final class NodeType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable {
 
     private static final Schema SCHEMA = Schema.of(
                     defaulted(
@@ -156,6 +161,17 @@ public final class NodeType implements ResourceType {
     @Override
     public String kind() {
         return "node";
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(80, "Swarm", "nodes");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        return copy.remove(
+                spec, "Nodes use the copy's own addresses.", "advertise_addr", "listen_addr", "data_path_addr");
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.skep.swarm.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -16,10 +15,10 @@ import java.util.List;
  * Rejects a plan that removes or rotates a secret or config, but leaves out a service that uses it, as {@code -target}
  * can. The swarm would refuse the removal. This rule adds no edges.
  */
-public final class ContentInUse implements OrderRule {
+public final class ContentInUse implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Address service : context.desiredAddresses("service")) {
             if (!(context.change(service) instanceof Change.NoOp)) {

@@ -1,8 +1,7 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
@@ -18,12 +17,12 @@ import java.util.Optional;
  * Rejects a plan in which the subnets of two networks overlap. The engine would otherwise reject the second network in
  * the middle of an apply.
  */
-public final class DistinctSubnets implements OrderRule {
+public final class DistinctSubnets implements PlanCheck {
 
     private record NetworkSubnet(Address network, Cidr subnet, boolean explicit) {}
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<NetworkSubnet> networkSubnets = new ArrayList<>();
         for (Address network : context.desiredAddresses("network")) {
             PlannedSubnets.of(context, network)

@@ -1,9 +1,8 @@
 package io.skep.swarm.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
@@ -18,12 +17,12 @@ import java.util.Optional;
  *
  * <p>Source: moby/moby issue 51798, reported on 2025-12-30 and still open.
  */
-public final class EncryptedOverlayCompatibility implements OrderRule {
+public final class EncryptedOverlayCompatibility implements PlanCheck {
 
     private static final int INCOMPATIBLE_MAJOR_VERSION = 29;
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<String> encryptedNetworks = context.desiredAddresses("network").stream()
                 .filter(network -> context.spec(network)
                         .flatMap(spec -> Values.boolOf(spec, "encrypted"))

@@ -2,9 +2,8 @@ package io.skep.swarm.rules;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -19,10 +18,10 @@ import java.util.stream.Collectors;
  * Rejects a plan that would replace the swarm and thereby stop its workloads. This includes changes to settings that
  * can be set only when the swarm is initialized.
  */
-public final class ForbidSwarmReplacement implements OrderRule {
+public final class ForbidSwarmReplacement implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         if (context.change(Cluster.ADDRESS) instanceof Change.Create create
                 && !create.resumed()
                 && context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable) {

@@ -1,9 +1,8 @@
 package io.skep.swarm.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -16,10 +15,10 @@ import java.util.Optional;
  * Warns when a plan reactivates a node that was drained with {@code skep drain}. The warning says when the node was
  * drained and how to keep it drained.
  */
-public final class ManualDrainWarning implements OrderRule {
+public final class ManualDrainWarning implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address node : context.desiredAddresses("node")) {
             boolean changesAvailability = context.change(node) instanceof Change.Update update

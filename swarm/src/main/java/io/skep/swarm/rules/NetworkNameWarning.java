@@ -1,8 +1,7 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -18,10 +17,10 @@ import java.util.SortedSet;
  * Warns about a likely typo in a network name. A service may use a network that skep does not manage, so the rule warns
  * only if a newly attached network has a name similar to one in the topology.
  */
-public final class NetworkNameWarning implements OrderRule {
+public final class NetworkNameWarning implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         SortedSet<Address> managedNetworks = context.desiredAddresses("network");
         List<String> managedNames =
                 managedNetworks.stream().map(ObjectNames::dockerName).toList();

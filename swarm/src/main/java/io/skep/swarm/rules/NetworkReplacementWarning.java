@@ -1,9 +1,8 @@
 package io.skep.swarm.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
@@ -18,10 +17,10 @@ import java.util.stream.Collectors;
  * Warns when a network must be destroyed before its replacement is created. The warning lists the services that stop in
  * the meantime and says how to avoid the downtime.
  */
-public final class NetworkReplacementWarning implements OrderRule {
+public final class NetworkReplacementWarning implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address network : context.desiredAddresses("network")) {
             if (context.change(network) instanceof Change.Replace replace && !replace.createBeforeDestroy()) {

@@ -1,9 +1,8 @@
 package io.skep.swarm.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -21,9 +20,9 @@ import java.util.stream.Stream;
  * Warns about a start-first update that cannot start because every eligible node already runs the maximum number of the
  * service's tasks.
  */
-public final class StartFirstNeedsCapacity implements OrderRule {
+public final class StartFirstNeedsCapacity implements PlanCheck {
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Change.Update> updates = context.desiredAddresses("service").stream()
                 .flatMap(service ->
                         context.change(service) instanceof Change.Update update ? Stream.of(update) : Stream.empty())

@@ -1,8 +1,7 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,13 +20,13 @@ import java.util.TreeMap;
  * Checks that every overlay network has enough addresses for the planned services. A swarm that runs out of addresses
  * reports this only in a manager's log, and its tasks stay pending forever.
  */
-public final class SubnetCapacity implements OrderRule {
+public final class SubnetCapacity implements PlanCheck {
 
     private static final long DEFAULT_PREFIX_LENGTH = 24;
     private static final int MAX_PREFIX_LENGTH = 30;
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         long nodes = context.desiredAddresses("node").size();
         Map<Address, AddressDemand> demandByNetwork = new TreeMap<>();
         List<AddressDemand> ingressDemands = new ArrayList<>();

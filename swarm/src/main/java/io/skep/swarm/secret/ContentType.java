@@ -2,6 +2,9 @@ package io.skep.swarm.secret;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
@@ -9,6 +12,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -32,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The {@code secret} and {@code config} resource types. Their content is immutable in a swarm, so a change creates a
  * new object under a new name, updates the services that use it, and then removes the old object.
  */
-public record ContentType(ContentKind contentKind) implements ResourceType {
+public record ContentType(ContentKind contentKind) implements ResourceType, Listing, Importing, Naming, Rehearsable {
 
     /** Returns the block type for {@code secret "name" { ... }} or {@code config "name" { ... }}. */
     public static BlockType block(ContentKind contentKind) {
@@ -46,6 +50,11 @@ public record ContentType(ContentKind contentKind) implements ResourceType {
     @Override
     public String kind() {
         return contentKind.keyword();
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(100, "Secrets and configs");
     }
 
     @Override

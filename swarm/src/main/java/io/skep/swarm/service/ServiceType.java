@@ -2,6 +2,11 @@ package io.skep.swarm.service;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.Naming;
+import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
@@ -11,6 +16,8 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -48,7 +55,7 @@ import java.util.SortedSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The resource type {@code service}: a set of tasks that the swarm keeps running. */
-public final class ServiceType implements ResourceType {
+public final class ServiceType implements ResourceType, Pinning, Listing, Importing, Diffing, Naming, Rehearsable {
 
     /** The name of the output that holds the service ID. */
     static final String ID = "service_id";
@@ -76,6 +83,21 @@ public final class ServiceType implements ResourceType {
     @Override
     public String kind() {
         return "service";
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(120, "Services");
+    }
+
+    @Override
+    public Entries forCopy(Entries spec, CopyContext copy) {
+        return new ServiceCopy(copy).adapt(spec);
+    }
+
+    @Override
+    public List<Resource> standIns(Entries spec) {
+        return ServiceCopy.standIns(spec);
     }
 
     @Override

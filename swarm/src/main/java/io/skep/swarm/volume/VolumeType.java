@@ -2,6 +2,8 @@ package io.skep.swarm.volume;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Capabilities.Listing;
+import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
@@ -9,6 +11,8 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -30,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The {@code volume} resource type: a cluster volume provided by a CSI plugin. Only its availability can be updated in
  * place. Any other change replaces it with an empty volume.
  */
-public final class VolumeType implements ResourceType {
+public final class VolumeType implements ResourceType, Listing, Naming, Rehearsable {
 
     static final String ID = "volume_id";
 
@@ -42,6 +46,17 @@ public final class VolumeType implements ResourceType {
     @Override
     public String kind() {
         return "volume";
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(110, "Volumes");
+    }
+
+    /** A lab host could not keep this away from real systems. */
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        return copy.simulated() || copy.leaveOut();
     }
 
     @Override

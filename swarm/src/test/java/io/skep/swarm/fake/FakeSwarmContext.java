@@ -3,6 +3,7 @@ package io.skep.swarm.fake;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RegistryCredentials;
+import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
@@ -95,7 +96,8 @@ public class FakeSwarmContext implements ApplyContext {
 
     /** Imports an existing resource and stores its outputs. */
     public Observed adopt(ResourceType type, Address address, Entries desired, String id) throws InterruptedException {
-        Observed result = type.readForImport(
+        Observed result = ((Importing) type)
+                .readForImport(
                         this, new RefreshTarget(address, Optional.of(desired), Optional.empty(), Entries.NONE), id)
                 .orElseThrow();
         if (result instanceof Observed.Present present) {

@@ -3,6 +3,7 @@ package io.skep.swarm.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.failure.NextStep;
@@ -55,7 +56,8 @@ class MovedManagersTest {
         move("a", "10.9.0.1");
         FakePlanContext plan = planContext();
 
-        assertThat(fleet.node.reviseDifferences(List.of(), valuesOf(A))).isEmpty();
+        assertThat(Diffing.of(fleet.node).reviseDifferences(List.of(), valuesOf(A)))
+                .isEmpty();
         assertThat(OnlyManagerAddress.mayInterrupt(plan, A)).isFalse();
 
         Change.Create join = new Change.Create(B, Fleet.spec("worker"), false);
@@ -76,7 +78,7 @@ class MovedManagersTest {
         FakePlanContext plan = planContext();
         fleet.swarmOf("a").forgetStates(1);
         Entries before = valuesOf(A);
-        List<Difference> differences = fleet.node.reviseDifferences(List.of(), before);
+        List<Difference> differences = Diffing.of(fleet.node).reviseDifferences(List.of(), before);
 
         assertThat(differences).extracting(Difference::path).containsExactly("former_address");
 
@@ -86,7 +88,8 @@ class MovedManagersTest {
         assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(fleet.engine("b").commands()).anyMatch(line -> line.contains("-D OUTPUT -p tcp -d 10.0.0.10"));
         assertThat(fleet.engine("b").writes()).doesNotContain("POST /swarm/leave");
-        assertThat(fleet.node.reviseDifferences(List.of(), valuesOf(A))).isEmpty();
+        assertThat(Diffing.of(fleet.node).reviseDifferences(List.of(), valuesOf(A)))
+                .isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.skep.cli.report;
 
+import io.skep.cli.components.Components;
 import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.AnsiStyle;
@@ -25,6 +26,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 
 /**
  * Reports a command's progress and result as text, in color if the terminal supports it. Errors go to standard error.
@@ -37,10 +39,12 @@ public final class HumanReporter implements Reporter {
     private final Ticker ticker;
     private final PrintWriter err;
     private final Advice advice;
+    private final Supplier<Components> components;
 
     public HumanReporter(
             CommandContext context, Terminal terminal, PlanDetail detail, boolean compactWarnings, Advice advice) {
         this.advice = advice;
+        this.components = context.components();
         this.detail = detail;
         this.compactWarnings = compactWarnings;
         this.style = terminal.style();
@@ -93,7 +97,7 @@ public final class HumanReporter implements Reporter {
     @Override
     public void plan(Plan plan, SortedMap<String, Value> priorOutputs) {
         diagnostics(plan.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
-        display.print(PlanView.render(plan, priorOutputs, style, detail));
+        display.print(PlanView.render(plan, components.get().types(), priorOutputs, style, detail));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.testrunner.TestReporter;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.StateView;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
@@ -23,6 +24,7 @@ import java.util.Optional;
 /** Reports test progress and results as text. Errors go to standard error. */
 public final class HumanTestReporter implements TestReporter {
 
+    private final ResourceTypes types;
     private final PrintWriter out;
     private final PrintWriter err;
     private final AnsiStyle style;
@@ -33,7 +35,8 @@ public final class HumanTestReporter implements TestReporter {
      *
      * @param verbose whether to show the plan of each run, or the state after it
      */
-    public HumanTestReporter(PrintWriter out, PrintWriter err, AnsiStyle style, boolean verbose) {
+    public HumanTestReporter(ResourceTypes types, PrintWriter out, PrintWriter err, AnsiStyle style, boolean verbose) {
+        this.types = types;
         this.out = out;
         this.err = err;
         this.style = style;
@@ -62,7 +65,8 @@ public final class HumanTestReporter implements TestReporter {
         if (verbose) {
             Optional<String> details = result.state()
                     .map(state -> StateView.render(state, style))
-                    .or(() -> result.plan().map((Plan plan) -> PlanView.render(plan, result.priorOutputs(), style)));
+                    .or(() -> result.plan()
+                            .map((Plan plan) -> PlanView.render(plan, types, result.priorOutputs(), style)));
             details.ifPresent(text -> printLine("\n" + text.stripTrailing() + "\n"));
         }
         result.diagnostics().forEach(diagnostic -> printDiagnostic(diagnostic, result.sources()));

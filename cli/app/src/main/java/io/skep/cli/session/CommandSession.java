@@ -84,9 +84,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         this.options = options;
         this.reporter = reporter;
         this.components = skep.context().components().get();
-        this.connections = components
-                .connectionFactory()
-                .apply(skep.dataDirectory(), skep.context().clock());
+        this.connections =
+                components.connect(skep.dataDirectory(), skep.context().clock());
         this.stateLocalizer = new StateLocalizer(skep);
         this.rejectionTracker = new RejectionTracker(components.rules());
         if (reporter.display() instanceof LiveProgress display) {

@@ -12,6 +12,7 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.Declared;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.encryption.StateEncryption;
@@ -38,12 +39,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The components that skep is assembled from. This is the composition root: the only class that knows every module.
  *
  * @param resourceTypes all resource types
- * @param blocks all top-level block types of a topology
+ * @param blocks all top-level block types of a topology; those of {@link Declared} types are added
  * @param rules the ordering rules, in the order in which they are applied
  * @param connectionFactory creates the host connections of one run from the data directory and the clock
  */
@@ -54,7 +56,9 @@ public record Components(
         BiFunction<Path, Pace, HostConnections> connectionFactory) {
     public Components {
         resourceTypes = List.copyOf(resourceTypes);
-        blocks = List.copyOf(blocks);
+        Stream<BlockType> declared =
+                resourceTypes.stream().filter(Declared.class::isInstance).map(Declared.class::cast);
+        blocks = Stream.concat(blocks.stream(), declared).distinct().toList();
         rules = List.copyOf(rules);
     }
 
@@ -81,6 +85,20 @@ public record Components(
         rules.add(new FirewallsAroundMembership());
         rules.add(new ExpiryOutlivesResources());
         return new Components(types, blocks, rules, Components::createConnections);
+    }
+
+    /** Returns a copy with one more kind of resource. */
+    public Components with(ResourceType type) {
+        List<ResourceType> types =
+                Stream.concat(resourceTypes.stream(), Stream.of(type)).toList();
+        return new Components(types, blocks, rules, connectionFactory);
+    }
+
+    /** Opens the host connections of one run. */
+    public HostConnections connect(Path dataDirectory, Pace clock) {
+        HostConnections connections = connectionFactory.apply(dataDirectory, clock);
+        connections.simulate(resourceTypes);
+        return connections;
     }
 
     /** Returns the real components, with all host connections routed to a simulated fleet. */

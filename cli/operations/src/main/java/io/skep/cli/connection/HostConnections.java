@@ -1,6 +1,8 @@
 package io.skep.cli.connection;
 
 import io.skep.plans.apply.Hosts;
+import io.skep.plans.core.model.ResourceType;
+import java.util.List;
 
 /** The connections to hosts that one run opens and shares. */
 public interface HostConnections extends Hosts, AutoCloseable {
@@ -10,6 +12,9 @@ public interface HostConnections extends Hosts, AutoCloseable {
      * reads see those changes and have no side effects, such as starting a stopped engine.
      */
     default void watch() {}
+
+    /** Lets simulated hosts answer the commands of these kinds. */
+    default void simulate(List<ResourceType> types) {}
 
     /** Closes all connections. Detached commands on the hosts keep running. */
     @Override

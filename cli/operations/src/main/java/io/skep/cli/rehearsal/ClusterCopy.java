@@ -139,6 +139,7 @@ public final class ClusterCopy implements AutoCloseable {
                 fleet.omitHardware();
             }
             closers.push(fleet::close);
+            fleet.simulate(components.resourceTypes());
             hosts = new SimulatedConnections(fleet);
         } else {
             hosts = new IsolatedConnections();

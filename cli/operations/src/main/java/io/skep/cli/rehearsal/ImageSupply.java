@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;

@@ -11,13 +11,15 @@ import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImageType;
+import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The change that an apply would make to the real cluster, as two sets of resources.
@@ -50,30 +51,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
 
     /** Returns whether every host is simulated, in which case lab hosts would not resemble them. */
     public boolean isSimulated() {
-        return Stream.concat(topology.resources().keySet().stream(), state.resources().keySet().stream())
-                .filter(address -> address.is(Kinds.HOST))
-                .allMatch(host -> hasDriver(host, "simulated"));
-    }
-
-    /** Returns whether a host has this driver in the state or, if it is new, in the topology. */
-    boolean hasDriver(Address host, String driver) {
-        return state.resource(host)
-                .map(ResourceState::spec)
-                .or(() -> configured(host).map(Resource::spec))
-                .flatMap(spec -> Values.textOf(spec, "driver"))
-                .filter(driver::equals)
-                .isPresent();
-    }
-
-    /** Returns whether a host's engine has this source before or after the change. */
-    boolean hasEngineFrom(Address host, String source) {
-        Address engine = host.engine();
-        return Stream.of(
-                        state.resource(engine).map(ResourceState::spec),
-                        configured(engine).map(Resource::spec))
-                .flatMap(Optional::stream)
-                .anyMatch(spec ->
-                        Values.textOf(spec, "source").filter(source::equals).isPresent());
+        return new CopyContext(Cluster.ADDRESS, true, state, topology, new CopyDifferences()).isRealClusterSimulated();
     }
 
     /** Returns the resources as they were last applied, and those that the plan imports. */

@@ -2,6 +2,7 @@ package io.skep.cli.rehearsal;
 
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;

@@ -28,6 +28,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -98,7 +99,7 @@ public final class Rehearsal {
     public RehearsalReport run() throws RemoteException, InterruptedException {
         reporter.hint("\nBuilding a copy of the cluster on " + (simulated ? "simulated" : "lab") + " hosts.");
         OperationContext context = createCopy();
-        CopyAdapter adapter = new CopyAdapter(change, simulated, differences);
+        CopyAdapter adapter = new CopyAdapter(real.types(), change, simulated, differences);
         SortedMap<Address, Resource> realBefore = change.before(differences);
         SortedMap<Address, Resource> before = adapter.adapt(realBefore);
         SortedMap<Address, Resource> after = adapter.adapt(change.after(realBefore));
@@ -167,7 +168,9 @@ public final class Rehearsal {
                 new TreeMap<>(),
                 change.topology().digest(),
                 directives);
-        return simulated ? new SandboxTopologyAdapter(copy.directory(), real.directory()).prepare(topology) : topology;
+        return simulated
+                ? new SandboxTopologyAdapter(real.types(), copy.directory(), real.directory()).prepare(topology)
+                : topology;
     }
 
     /** Conditions and {@code prevent_destroy} describe the real cluster, and its plan has checked them. */

@@ -3,12 +3,14 @@ package io.skep.cli.simulation;
 import io.skep.cli.connection.HostConnections;
 import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.ProvisionTypes;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class RoutingConnections implements HostConnections {
     private @Nullable SimulatedFleet fleet;
     private @Nullable HostConnections delegate;
     private final Set<Address> booting = ConcurrentHashMap.newKeySet();
+    private List<ResourceType> types = ProvisionTypes.resources();
     private boolean watching;
     private List<Long> loadedVersion = List.of();
 
@@ -59,9 +62,15 @@ public final class RoutingConnections implements HostConnections {
             // A watcher's writes would overwrite those of an apply in another process.
             SimulationStore store = watching ? SimulationStore.NONE : simulationFile;
             current = SimulatedFleet.load(dataDirectory, simulationFile.entries(), store, clock);
+            current.simulate(types);
             fleet = current;
         }
         return current;
+    }
+
+    @Override
+    public synchronized void simulate(List<ResourceType> resourceTypes) {
+        types = resourceTypes;
     }
 
     private Path worldFile() {

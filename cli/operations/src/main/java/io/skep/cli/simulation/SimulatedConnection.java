@@ -79,7 +79,12 @@ final class SimulatedConnection implements Connection {
                 "run " + command,
                 command,
                 host -> runBuiltin(command)
-                        .or(() -> host.computer().respond(command))
+                        .or(() -> host.computer()
+                                .respond(command, fleet.kinds())
+                                .map(result -> {
+                                    fleet.persist(host);
+                                    return result;
+                                }))
                         .orElseGet(() -> new CommandResult(
                                 127, "", "sh: 1: " + command.line().split(" ", 2)[0] + ": not found\n")));
         commandResult.stdout().lines().forEach(out);
@@ -128,7 +133,7 @@ final class SimulatedConnection implements Connection {
             return new CommandResult(0, "Docker's iptables rules are missing from FORWARD\n", "");
         }
         return host.computer()
-                .respond(command)
+                .respond(command, fleet.kinds())
                 .map(fleet::applyPortBlocks)
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
                 .or(() -> LatencyProbe.simulate(command, address -> fleet.roundTrip(hostName, address)))
@@ -137,7 +142,7 @@ final class SimulatedConnection implements Connection {
                         .respond(command, host.computer()::readFile, host.computer()::writeFile))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
-                        "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: "
+                        "simulated hosts do not support this command; add it to its kind or to SimulatedEngine: "
                                 + command));
     }
 

@@ -4,6 +4,7 @@ import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -12,7 +13,9 @@ import io.skep.plans.simulated.Fate;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.ProvisionTypes;
 import io.skep.provision.doctor.SimulatedInspection;
+import io.skep.provision.resource.OnHostType;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
@@ -52,6 +55,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     private final Path dataDirectory;
     private final SimulationStore store;
     private final Pace clock;
+    private volatile List<OnHostType> kinds = onHosts(ProvisionTypes.resources());
     private final Fate faultInjector;
     private final FakeSwarms swarms;
     private final SimulatedMachines machines;
@@ -72,6 +76,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         this.dataDirectory = dataDirectory;
         this.store = store;
         this.clock = clock;
+
         this.faultInjector = faultInjector;
         this.runNumber = Integer.parseInt(storedEntries.getOrDefault(RUN_NUMBER_KEY, "0")) + 1;
         this.swarms = new FakeSwarms(storedEntries, store);
@@ -402,6 +407,22 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                         .map(SimulatedMachine::authorizedKey)
                         .orElse(""));
         return new SimulatedConnection(this, machineNumber, name);
+    }
+
+    /** Lets the hosts answer the commands of these kinds, in place of skep's own. */
+    public void simulate(List<ResourceType> types) {
+        kinds = onHosts(types);
+    }
+
+    private static List<OnHostType> onHosts(List<ResourceType> types) {
+        return types.stream()
+                .filter(OnHostType.class::isInstance)
+                .map(OnHostType.class::cast)
+                .toList();
+    }
+
+    List<OnHostType> kinds() {
+        return kinds;
     }
 
     @Override

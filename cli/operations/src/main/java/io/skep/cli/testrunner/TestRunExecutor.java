@@ -122,7 +122,10 @@ final class TestRunExecutor {
         LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs);
         loadedTopology = Optional.of(loaded);
         reportVariableErrors(loaded);
-        topology = loaded.topology().map(new SandboxTopologyAdapter(sandbox.directory(), skep.directory())::prepare);
+        topology = loaded.topology()
+                .map(
+                        new SandboxTopologyAdapter(sandbox.components().types(), sandbox.directory(), skep.directory())
+                                ::prepare);
         Optional<ExpressionSession> expressions = loaded.reader().expressionSession();
         if (topology.isEmpty() || expressions.isEmpty() || !evaluation.canContinue()) {
             failIfApplyWasSkipped("variable validation");

@@ -55,6 +55,7 @@ final class TestSandbox implements AutoCloseable {
         }
         this.fleet = SimulatedFleet.inMemory(dataDirectory(), clock, faults);
         fleet.omitHardware();
+        fleet.simulate(realComponents.resourceTypes());
         this.components = realComponents.simulateAllHosts(fleet);
         this.stateStore = new LocalStateStore(dataDirectory(), components.types(), clock);
     }

@@ -10,6 +10,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +99,10 @@ class CopyAdapterTest {
         CopyDifferences differences = new CopyDifferences();
 
         SortedMap<Address, Resource> copy = new CopyAdapter(
-                        new PendingChange(topology, state, plan, (_, _) -> Optional.empty()), false, differences)
+                        Components.real().types(),
+                        new PendingChange(topology, state, plan, (_, _) -> Optional.empty()),
+                        false,
+                        differences)
                 .adapt(topology.resources());
 
         assertThat(copy.keySet()).isEqualTo(topology.resources().keySet());

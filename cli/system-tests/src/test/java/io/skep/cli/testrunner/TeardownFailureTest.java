@@ -2,6 +2,7 @@ package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.components.Components;
 import io.skep.cli.report.CompositeTestReporter;
 import io.skep.cli.report.HumanTestReporter;
 import io.skep.cli.report.JsonTestReporter;
@@ -54,7 +55,8 @@ class TeardownFailureTest {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
 
-        reportFailedTeardown(new HumanTestReporter(new PrintWriter(out), new PrintWriter(err), AnsiStyle.PLAIN, false));
+        reportFailedTeardown(new HumanTestReporter(
+                Components.real().types(), new PrintWriter(out), new PrintWriter(err), AnsiStyle.PLAIN, false));
 
         assertThat(err.toString())
                 .contains(

@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Capabilities.Listing;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PartialListException;
 import io.skep.plans.core.model.Resource;
@@ -121,7 +122,7 @@ public final class RecoverOperation {
         List<OwnedResource> owned = new ArrayList<>();
         for (ResourceType type : types) {
             try {
-                owned.addAll(type.listOwned(view));
+                owned.addAll(type instanceof Listing listing ? listing.listOwned(view) : List.of());
             } catch (RemoteException | UserError e) {
                 if (e instanceof PartialListException partial) {
                     owned.addAll(partial.found());

@@ -1,7 +1,10 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.core.model.ResourceType.Heading;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,20 @@ public final class ResourceTypes {
     /** Returns the type for a kind, if there is one. */
     public Optional<ResourceType> find(String kind) {
         return Optional.ofNullable(byKind.get(kind));
+    }
+
+    /** Returns the heading under which a plan lists a resource. */
+    public Heading heading(Address address) {
+        return find(address.kind()).map(ResourceType::heading).orElse(Heading.OTHERS);
+    }
+
+    /** Returns the changes by heading, with dependencies before their dependents. */
+    public SortedMap<Heading, List<Change>> byHeading(List<Change> changes) {
+        SortedMap<Heading, List<Change>> groups =
+                new TreeMap<>(Comparator.comparingInt(Heading::rank).thenComparing(Heading::title));
+        changes.forEach(change -> groups.computeIfAbsent(heading(change.address()), _ -> new ArrayList<>())
+                .add(change));
+        return groups;
     }
 
     /** Returns all step classes by name. */

@@ -3,6 +3,9 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Naming;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
@@ -85,8 +88,7 @@ final class ChangePlanner {
                     Observed observed = inputs.observed().getOrDefault(address, new Observed.Absent());
                     plannedOutputs.put(
                             address,
-                            inputs.types()
-                                    .of(address)
+                            Diffing.of(inputs.types().of(address))
                                     .plannedOutputs(
                                             change, observed, inputs.state().lineage()));
                 }
@@ -172,8 +174,8 @@ final class ChangePlanner {
                                     "Resource has a new address",
                                     address + " has the same name as " + former
                                             + ", which is in the state but no longer in the topology.")
-                            .with(List.of(NextStep.manual(inputs.types()
-                                    .of(address)
+                            .with(List.of(NextStep.manual(Naming.of(
+                                            inputs.types().of(address))
                                     .moveRestriction(former, address, stored.spec())
                                     .map(reason -> "It cannot be moved, because " + reason
                                             + ". To keep it, declare it as " + former + " again. To replace it, give "
@@ -208,8 +210,9 @@ final class ChangePlanner {
     private Change planExisting(Address address, Entries spec, Entries values, Resource resource) {
         Lifecycle lifecycle = inputs.directives().lifecycle(address);
         ResourceType type = inputs.types().of(address);
-        List<Difference> differences = new ArrayList<>(type.reviseDifferences(
-                inputs.differ().differences(type.schema(), spec, inputs.storedSpec(address), values), values));
+        List<Difference> differences = new ArrayList<>(Diffing.of(type)
+                .reviseDifferences(
+                        inputs.differ().differences(type.schema(), spec, inputs.storedSpec(address), values), values));
         differences.removeIf(candidate -> IgnoreChanges.isIgnored(lifecycle, candidate));
         boolean forcesReplacement = differences.stream().anyMatch(Difference::forcesReplacement);
         recreatedDependencies(resource, Coupling.REPLACED)
@@ -222,15 +225,17 @@ final class ChangePlanner {
                         : requestedReplacement(address, lifecycle);
         if (cause.isPresent()) {
             boolean createBeforeDestroy = lifecycle.createBeforeDestroy()
-                    || (type.createsBeforeDestroy()
+                    || (Naming.of(type).createsBeforeDestroy()
                             && cause.get() != Change.Cause.NEEDS
-                            && type.coexistenceConflict(address, values, spec).isEmpty());
+                            && Naming.of(type)
+                                    .coexistenceConflict(address, values, spec)
+                                    .isEmpty());
             if (!createBeforeDestroy) {
                 markRecreated(address);
             }
             return new Change.Replace(address, values, spec, differences, createBeforeDestroy, cause.get());
         }
-        if (inputs.types().of(address).isPartiallyCreated(values)) {
+        if (Diffing.of(inputs.types().of(address)).isPartiallyCreated(values)) {
             return new Change.Create(address, spec, true);
         }
         ResourceStatus defaultStatus =
@@ -248,7 +253,8 @@ final class ChangePlanner {
     private void addInducedDifferences(List<Difference> differences, Entries spec, Resource resource) {
         for (Address dependency : resource.dependencies()) {
             Change change = changes.getOrDefault(dependency, new Change.NoOp(dependency));
-            for (Difference candidate : inputs.types().of(resource.address()).inducedDifferences(spec, change)) {
+            for (Difference candidate :
+                    Diffing.of(inputs.types().of(resource.address())).inducedDifferences(spec, change)) {
                 if (differences.stream().noneMatch(existing -> existing.path().equals(candidate.path()))) {
                     differences.add(candidate);
                 }
@@ -397,7 +403,7 @@ final class ChangePlanner {
     }
 
     private void markRecreated(Address address) {
-        if (inputs.types().of(address).replacesDependents()) {
+        if (Sequencing.of(inputs.types().of(address)).replacesDependents()) {
             recreated.add(address);
         }
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
@@ -50,7 +51,7 @@ record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues d
         Entries before = replace.before();
         Optional<String> conflict = replace.cause() == Change.Cause.NEEDS
                 ? Optional.of("one of its dependencies is destroyed before being recreated")
-                : types.of(address).coexistenceConflict(address, before, replace.after());
+                : Naming.of(types.of(address)).coexistenceConflict(address, before, replace.after());
         return conflict.map(reason -> Diagnostic.error(
                         "Cannot create before destroy",
                         address + " sets create_before_destroy (" + lifecycle.location() + "), but " + reason + ".")

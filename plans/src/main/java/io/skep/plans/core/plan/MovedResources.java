@@ -2,6 +2,7 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.Directives.Move;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
@@ -114,7 +115,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         }
 
         private boolean hasSameName(ResourceState stored, Resource desired) {
-            return types.of(desired.address())
+            return Naming.of(types.of(desired.address()))
                     .coexistenceConflict(desired.address(), stored.spec(), desired.spec())
                     .isPresent();
         }
@@ -195,7 +196,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
 
         private boolean checkMovable(ResourceState stored, Address destination) {
             Optional<String> restriction =
-                    types.of(destination).moveRestriction(stored.address(), destination, stored.spec());
+                    Naming.of(types.of(destination)).moveRestriction(stored.address(), destination, stored.spec());
             restriction.ifPresent(reason -> addError(
                     "Cannot move resource",
                     stored.address() + " cannot be moved to " + destination + " without being replaced: " + reason

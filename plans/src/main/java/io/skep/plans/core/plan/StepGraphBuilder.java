@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.model.PlanContext;
@@ -140,7 +141,7 @@ final class StepGraphBuilder {
             Change dependencyChange = context.change(dependency);
             List<Step> steps = dependencyChange instanceof Change.NoOp
                     ? List.of()
-                    : type(address).stepsBeforeDependencyChange(change, dependencyChange, context);
+                    : Sequencing.of(type(address)).stepsBeforeDependencyChange(change, dependencyChange, context);
             if (!steps.isEmpty()) {
                 preparations.add(new Preparation(dependency, addChain(address, steps, status)));
             }
@@ -196,7 +197,8 @@ final class StepGraphBuilder {
         SortedSet<Address> dependencies =
                 inputs.desired(address).map(Resource::dependencies).orElse(Collections.emptySortedSet());
         for (Address dependency : dependencies) {
-            if (!survivesReplacement(address, dependency) && type(address).waitsFor(context.change(dependency))) {
+            if (!survivesReplacement(address, dependency)
+                    && Sequencing.of(type(address)).waitsFor(context.change(dependency))) {
                 link(createOrUpdate, createOrUpdateSteps.getOrDefault(dependency, List.of()));
             }
         }

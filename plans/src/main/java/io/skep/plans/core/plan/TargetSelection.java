@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
@@ -118,7 +119,7 @@ final class TargetSelection {
 
     private boolean dependentsOutlive(Address address) {
         return !(changes.get(address) instanceof Change.Forget)
-                && !inputs.types().of(address).replacesDependents();
+                && !Sequencing.of(inputs.types().of(address)).replacesDependents();
     }
 
     private boolean isRemoved(Address address) {

@@ -4,6 +4,8 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.DependencyOrder;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PinnedSpec;
@@ -229,14 +231,18 @@ public final class Refresher {
             String id = imports.get(address);
             return id == null
                     ? type.read(view, target)
-                    : type.readForImport(view, target, id)
+                    : (type instanceof Importing importing
+                                    ? importing.readForImport(view, target, id)
+                                    : Optional.<Observed>empty())
                             .orElseGet(() -> new Observed.Foreign(
                                     "resources of type " + type.kind() + " do not support import"));
         }
 
         private void pin(Resource resource, RefreshTarget target, Observed observation) throws InterruptedException {
             Resource resolved = resource.withSpec(view.deferredValues().resolveKnown(resource.spec()));
-            PinnedSpec pinnedSpec = context.types().of(resource.address()).pin(view, resolved, target, observation);
+            PinnedSpec pinnedSpec = context.types().of(resource.address()) instanceof Pinning pinning
+                    ? pinning.pin(view, resolved, target, observation)
+                    : PinnedSpec.NONE;
             if (!pinnedSpec.equals(PinnedSpec.NONE)) {
                 pinned.put(resource.address(), pinnedSpec);
             }

@@ -1,9 +1,8 @@
 package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -15,13 +14,9 @@ import java.util.List;
  * Warns if nodes on Google Cloud would get overlay networks with the default MTU. Preflight checks cannot measure a
  * host that the same plan creates, so this rule goes by the cloud's default. A configured MTU is trusted.
  */
-public final class CloudMtuWarning implements OrderRule {
+public final class CloudMtuWarning implements PlanCheck {
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        return check(context);
-    }
-
-    static List<Diagnostic> check(PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Address> nodes = context.desiredAddresses("node").stream()
                 .filter(node -> spec(context, node.host()).get("driver").equals(Values.text("google")))
                 .toList();

@@ -1,9 +1,8 @@
 package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -21,9 +20,9 @@ import java.util.Optional;
  * the system's containerd, which has its own directory. Rootless engines and static binaries start their own containerd
  * under the data root. skep does not move the directory, because other programs may use the same containerd.
  */
-public final class DataRootWarning implements OrderRule {
+public final class DataRootWarning implements PlanCheck {
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<String> hosts = context.desiredAddresses(EngineType.KIND).stream()
                 .filter(engine -> setsDataRoot(context.change(engine)))
                 .filter(engine -> context.spec(engine)

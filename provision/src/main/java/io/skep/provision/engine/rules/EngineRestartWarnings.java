@@ -2,9 +2,8 @@ package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -28,10 +27,10 @@ import java.util.stream.Collectors;
  * <li>An engine outside the swarm is restarted without a drain step that would reveal the restart.
  * </ul>
  */
-public final class EngineRestartWarnings implements OrderRule {
+public final class EngineRestartWarnings implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         SortedMap<String, List<String>> hostsByCause = new TreeMap<>();
         for (Address engine : context.desiredAddresses(EngineType.KIND)) {

@@ -1,8 +1,7 @@
 package io.skep.provision.engine.rules;
 
-import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -21,10 +20,10 @@ import java.util.stream.Stream;
  * does not extend the list itself, because every engine would then restart whenever a manager is lost. This rule only
  * warns and does not reorder steps.
  */
-public final class ManagerProxyWarning implements OrderRule {
+public final class ManagerProxyWarning implements PlanCheck {
 
     @Override
-    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+    public List<Diagnostic> check(PlanContext context) {
         Optional<Address> proxiedEngine = context.desiredAddresses("node").stream()
                 .map(node -> node.engine())
                 .filter(engine -> Values.entriesOf(spec(context, engine), "proxy")

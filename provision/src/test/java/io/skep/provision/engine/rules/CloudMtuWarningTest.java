@@ -53,9 +53,12 @@ class CloudMtuWarningTest {
     void warns_about_default_mtus_on_google_only() {
         Entries fitting = Entries.NONE.with("mtu", Values.number(1460)).with("ingress", Values.bool(true));
 
-        assertThat(CloudMtuWarning.check(NewSwarm.of("google", Entries.NONE)).toString())
+        assertThat(new CloudMtuWarning()
+                        .check(NewSwarm.of("google", Entries.NONE))
+                        .toString())
                 .contains("network.front, the default ingress network", "mtu = 1460");
-        assertThat(CloudMtuWarning.check(NewSwarm.of("google", fitting))).isEmpty();
-        assertThat(CloudMtuWarning.check(NewSwarm.of("aws", Entries.NONE))).isEmpty();
+        assertThat(new CloudMtuWarning().check(NewSwarm.of("google", fitting))).isEmpty();
+        assertThat(new CloudMtuWarning().check(NewSwarm.of("aws", Entries.NONE)))
+                .isEmpty();
     }
 }

@@ -124,10 +124,10 @@ public final class ShowCommand implements Callable<Integer> {
         }
         SortedMap<String, Value> priorOutputs = prior.map(State::outputs).orElseGet(TreeMap::new);
         if (html || markdown) {
-            PlanReview review = PlanReview.of(plan, priorOutputs, view.planDetail(), cost);
+            PlanReview review = PlanReview.of(plan, components.types(), priorOutputs, view.planDetail(), cost);
             return html ? PlanHtml.render(review) : PlanMarkdown.render(review);
         }
-        return PlanView.render(plan, priorOutputs, style(), view.planDetail())
+        return PlanView.render(plan, components.types(), priorOutputs, style(), view.planDetail())
                 + cost.map(fleetCost -> CostView.render(fleetCost, style())).orElse("");
     }
 

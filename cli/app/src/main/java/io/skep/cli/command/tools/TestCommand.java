@@ -98,6 +98,7 @@ public final class TestCommand implements Callable<Integer> {
         return json
                 ? new JsonTestReporter(new JsonProgress(context.out(), context.clock()::now), verbose)
                 : new HumanTestReporter(
+                        context.components().get().types(),
                         context.out(),
                         context.err(),
                         context.terminal().apply(noColor).style(),

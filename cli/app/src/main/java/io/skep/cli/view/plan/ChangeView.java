@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
@@ -23,26 +24,15 @@ final class ChangeView {
     /** Fewer changes than this are easier to read one by one. */
     private static final int SMALLEST_GROUP = 5;
 
-    /** The kinds of which every host has one, with their plurals. */
-    private static final Map<String, String> PER_HOST_KINDS = Map.of(
-            "host",
-            "hosts",
-            "engine",
-            "engines",
-            "node",
-            "nodes",
-            "legacy_swarm",
-            "legacy swarm members",
-            "node_images",
-            "sets of node images");
-
+    private final ResourceTypes types;
     private final AnsiStyle style;
     private final PlanMetadata metadata;
     private final boolean grouped;
 
     private record Likeness(String kind, ChangeDescription description) {}
 
-    ChangeView(AnsiStyle style, PlanMetadata metadata, boolean grouped) {
+    ChangeView(ResourceTypes types, AnsiStyle style, PlanMetadata metadata, boolean grouped) {
+        this.types = types;
         this.style = style;
         this.metadata = metadata;
         this.grouped = grouped;
@@ -65,7 +55,7 @@ final class ChangeView {
         for (int index = 0; index < changes.size(); index++) {
             Address address = changes.get(index).address();
             ChangeDescription description = descriptions.get(index);
-            boolean mayGroup = grouped && PER_HOST_KINDS.containsKey(address.kind());
+            boolean mayGroup = grouped && !types.heading(address).plural().isEmpty();
             likenesses.add(new Likeness(address.kind(), mayGroup ? description.withoutIdentity(address) : description));
             if (mayGroup) {
                 groups.computeIfAbsent(likenesses.getLast(), _ -> new ArrayList<>())
@@ -97,7 +87,7 @@ final class ChangeView {
 
     private ChangeBlock several(List<Address> addresses, ChangeDescription description) {
         Address first = addresses.getFirst();
-        String subject = addresses.size() + " " + PER_HOST_KINDS.get(first.kind());
+        String subject = addresses.size() + " " + types.heading(first).plural();
         List<String> lines = AddressList.lines(addresses);
         StringBuilder text = new StringBuilder(style.bold("  # " + subject) + " " + description.pluralAction() + ":\n");
         lines.forEach(line -> text.append(style.bold("  #   " + line)).append('\n'));

@@ -3,6 +3,7 @@ package io.skep.cli.view.plan;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
@@ -32,11 +33,11 @@ final class PlanTree {
         this.out = out;
     }
 
-    static void write(Plan plan, List<Change> nonDestroying, AnsiStyle style, StringBuilder out) {
-        new PlanTree(style, new ChangeLineRenderer(style, plan.metadata()), out).write(plan, nonDestroying);
+    static void write(Plan plan, ResourceTypes types, List<Change> nonDestroying, AnsiStyle style, StringBuilder out) {
+        new PlanTree(style, new ChangeLineRenderer(style, plan.metadata()), out).write(plan, types, nonDestroying);
     }
 
-    private void write(Plan plan, List<Change> nonDestroying) {
+    private void write(Plan plan, ResourceTypes types, List<Change> nonDestroying) {
         nonDestroying.forEach(change -> changes.put(change.address(), change));
         List<Address> roots = new ArrayList<>();
         nonDestroying.stream().map(Change::address).sorted().forEach(address -> {
@@ -46,7 +47,7 @@ final class PlanTree {
                             .add(address),
                     () -> roots.add(address));
         });
-        ResourceGroup.groupChanges(roots.stream().map(changes::get).toList())
+        types.byHeading(roots.stream().map(changes::get).toList())
                 .values()
                 .forEach(group -> group.forEach(change -> writeBranch(change.address(), "", "")));
     }

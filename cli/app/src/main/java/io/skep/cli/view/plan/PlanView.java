@@ -6,6 +6,7 @@ import io.skep.cli.view.diff.DiffRowRenderer;
 import io.skep.cli.view.diff.DiffRows;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
@@ -30,6 +31,7 @@ public final class PlanView {
     private static final String OUTPUTS = "Changes to outputs";
 
     private final Plan plan;
+    private final ResourceTypes types;
     private final AnsiStyle style;
     private final PlanDetail detail;
     private final StringBuilder out = new StringBuilder();
@@ -38,11 +40,12 @@ public final class PlanView {
     private final List<Change> visible;
     private boolean hasGroups;
 
-    private PlanView(Plan plan, AnsiStyle style, PlanDetail detail) {
+    private PlanView(Plan plan, ResourceTypes types, AnsiStyle style, PlanDetail detail) {
         this.plan = plan;
+        this.types = types;
         this.style = style;
         this.detail = detail;
-        this.changeView = new ChangeView(style, plan.metadata(), detail != PlanDetail.FULL);
+        this.changeView = new ChangeView(types, style, plan.metadata(), detail != PlanDetail.FULL);
         this.lineRenderer = new ChangeLineRenderer(style, plan.metadata());
         this.visible = visibleChanges(plan);
     }
@@ -52,25 +55,26 @@ public final class PlanView {
      *
      * @param priorOutputs the outputs after the last apply, used to show which outputs will change
      */
-    public static String render(Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style) {
-        return render(plan, priorOutputs, style, PlanDetail.GROUPED);
+    public static String render(
+            Plan plan, ResourceTypes types, SortedMap<String, Value> priorOutputs, AnsiStyle style) {
+        return render(plan, types, priorOutputs, style, PlanDetail.GROUPED);
     }
 
     /** Renders a plan at the given level of detail, ending with a newline. */
-    public static String render(Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
-        return new PlanView(plan, style, detail).write(priorOutputs);
+    public static String render(
+            Plan plan, ResourceTypes types, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
+        return new PlanView(plan, types, style, detail).write(priorOutputs);
     }
 
     /** Renders the drift, the changes and the outputs of a plan with their attributes, for other formats than text. */
     public static List<PlanSection> sections(
-            Plan plan, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
-        PlanView view = new PlanView(plan, style, detail);
+            Plan plan, ResourceTypes types, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
+        PlanView view = new PlanView(plan, types, style, detail);
         List<PlanSection> sections = new ArrayList<>();
         sections.add(new PlanSection(DRIFT, view.changeView.drift(plan.drift())));
         BiConsumer<String, List<Change>> add =
                 (heading, changes) -> sections.add(new PlanSection(heading, view.changeView.planned(changes)));
-        ResourceGroup.groupChanges(view.nonDestroying())
-                .forEach((group, changes) -> add.accept(group.title(), changes));
+        types.byHeading(view.nonDestroying()).forEach((group, changes) -> add.accept(group.title(), changes));
         view.forEachRemovalHeading(add);
         List<DiffRow> outputs = outputRows(priorOutputs, plan);
         if (!outputs.isEmpty()) {
@@ -164,19 +168,23 @@ public final class PlanView {
         List<Change> nonDestroying = nonDestroying();
         switch (detail) {
             case FULL, GROUPED ->
-                ResourceGroup.groupChanges(nonDestroying)
+                types.byHeading(nonDestroying)
                         .forEach((group, changes) -> writeSection(group.title(), changes, changeView::planned));
             case CONCISE -> {
-                ResourceGroup.groupChanges(nonDestroying)
-                        .values()
-                        .forEach(groupChanges -> groupChanges.forEach(this::writeLine));
+                types.byHeading(nonDestroying).values().forEach(groupChanges -> groupChanges.forEach(this::writeLine));
                 out.append('\n');
             }
             case TREE -> {
-                PlanTree.write(plan, nonDestroying, style, out);
+                PlanTree.write(plan, types, nonDestroying, style, out);
                 out.append('\n');
             }
-            case SUMMARY -> PlanCounts.write(nonDestroying, out);
+            case SUMMARY -> {
+                types.byHeading(nonDestroying)
+                        .forEach((group, changes) -> out.append(String.format(
+                                "  %-20s %s%n",
+                                group.title(), PlanSummary.of(changes).plannedText())));
+                out.append('\n');
+            }
         }
         forEachRemovalHeading((heading, removals) -> writeSection(heading, removals, changeView::planned));
     }
@@ -187,7 +195,7 @@ public final class PlanView {
 
     private void forEachRemovalHeading(BiConsumer<String, List<Change>> action) {
         List<Change> removals = new ArrayList<>();
-        ResourceGroup.groupChanges(visible.stream().filter(PlanView::isRemoval).toList())
+        types.byHeading(visible.stream().filter(PlanView::isRemoval).toList())
                 .reversed()
                 .values()
                 .forEach(removals::addAll);

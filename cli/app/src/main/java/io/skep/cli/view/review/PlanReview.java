@@ -10,6 +10,7 @@ import io.skep.cli.view.plan.PlanDetail;
 import io.skep.cli.view.plan.PlanSection;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.drivers.price.FleetCost;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
@@ -42,7 +43,11 @@ public record PlanReview(
 
     /** Collects the parts of a plan. */
     public static PlanReview of(
-            Plan plan, SortedMap<String, Value> priorOutputs, PlanDetail detail, Optional<FleetCost> cost) {
+            Plan plan,
+            ResourceTypes types,
+            SortedMap<String, Value> priorOutputs,
+            PlanDetail detail,
+            Optional<FleetCost> cost) {
         List<Warning> warnings = HostMessages.forPlan(plan).groupWarnings(plan.warnings()).stream()
                 .map(group -> new Warning(
                         ControlCharacters.escapeName(group.first().summary()),
@@ -57,7 +62,7 @@ public record PlanReview(
                 PlanView.conclusion(plan),
                 List.copyOf(impact),
                 warnings,
-                PlanView.sections(plan, priorOutputs, AnsiStyle.COLORED, detail),
+                PlanView.sections(plan, types, priorOutputs, AnsiStyle.COLORED, detail),
                 cost.map(estimate -> ControlCharacters.escape(
                         CostView.render(estimate, AnsiStyle.PLAIN).strip())));
     }

@@ -13,6 +13,7 @@ import static io.skep.plans.text.value.Values.text;
 import static io.skep.plans.text.value.Values.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.components.Components;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -231,7 +232,8 @@ class PlanViewTest {
     void lists_changed_outputs() {
         Plan plan = plan(List.of(), outputs("manager", UNKNOWN, "same", text("x")));
 
-        assertThat(PlanView.render(plan, outputs("old", text("y"), "same", text("x")), AnsiStyle.PLAIN))
+        assertThat(PlanView.render(
+                        plan, Components.real().types(), outputs("old", text("y"), "same", text("x")), AnsiStyle.PLAIN))
                 .endsWith("""
 
                         Changes to outputs:
@@ -256,13 +258,13 @@ class PlanViewTest {
     void color_does_not_change_the_text() {
         Plan plan = plan(SamplePlans.create("service.redis", SERVICE));
 
-        String colored = PlanView.render(plan, new TreeMap<>(), AnsiStyle.COLORED);
+        String colored = PlanView.render(plan, Components.real().types(), new TreeMap<>(), AnsiStyle.COLORED);
 
         assertThat(colored).contains("\u001b[32m+\u001b[0m");
         assertThat(colored.replaceAll("\u001b\\[\\d+m", "")).isEqualTo(render(plan));
     }
 
     private static String render(Plan plan) {
-        return PlanView.render(plan, new TreeMap<>(), AnsiStyle.PLAIN);
+        return PlanView.render(plan, Components.real().types(), new TreeMap<>(), AnsiStyle.PLAIN);
     }
 }

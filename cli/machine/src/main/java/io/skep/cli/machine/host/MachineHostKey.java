@@ -78,8 +78,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
             try (HostConnections connections = context.commandContext()
                     .components()
                     .get()
-                    .connectionFactory()
-                    .apply(
+                    .connect(
                             context.store().directory(machine.name()),
                             context.commandContext().clock())) {
                 Address host = Address.of(Kinds.HOST, MachineTopology.HOST_NAME);

@@ -83,8 +83,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         try (HostConnections connections = context.commandContext()
                 .components()
                 .get()
-                .connectionFactory()
-                .apply(
+                .connect(
                         topologyDirectory().resolve(".skep"),
                         context.commandContext().clock())) {
             if (machine.hasLineage() && readSetting("prepared").isEmpty()) {

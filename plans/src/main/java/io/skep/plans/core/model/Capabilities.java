@@ -1,0 +1,174 @@
+package io.skep.plans.core.model;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+
+/** What a {@link ResourceType} may implement besides its core. No method changes anything. */
+public final class Capabilities {
+
+    private Capabilities() {}
+
+    /** A kind whose spec names something that can change, such as an image tag. */
+    public interface Pinning {
+
+        /**
+         * Resolves desired attributes to the exact values that they currently stand for, such as an image tag to a digest.
+         * An attribute that cannot be resolved stays as configured. Called during planning, after {@link ResourceType#read}, and never
+         * by apply, which uses the values in the plan. Must not change anything.
+         *
+         * @param desired the resource, with every value that is already known resolved
+         * @param target the target that was read
+         */
+        PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+                throws InterruptedException;
+    }
+
+    /** A kind whose resources can be found without the state. */
+    public interface Listing {
+
+        /**
+         * Lists every resource of this kind that is labeled with the context's topology name, whatever its lineage and
+         * whether or not it is in the state. Must not change anything. Only {@code skep recover} calls this: once before
+         * anything is known, and once after the desired resources have been read.
+         *
+         * @throws PartialListException if some of the locations that may hold a resource could not be queried
+         */
+        List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException;
+    }
+
+    /** A kind that can take over existing objects. */
+    public interface Importing {
+
+        /**
+         * Reads an existing object that skep did not create, in order to import it. Must not change anything. The result
+         * must equal what {@link ResourceType#read} returns once the outputs are in the state. An object that another state owns is
+         * {@link Observed.Foreign}. Returns empty if the resource cannot be imported.
+         *
+         * @param id the import ID that the user gave; each type defines its meaning
+         */
+        Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+                throws InterruptedException;
+    }
+
+    /** A kind that knows more about its changes than a comparison of spec and observed values shows. */
+    public interface Diffing {
+
+        /** Returns the type's own answers, or else the defaults. */
+        static Diffing of(ResourceType type) {
+            return type instanceof Diffing own ? own : new Diffing() {};
+        }
+
+        /**
+         * Returns the differences to plan, given those that the schema yields. A type overrides this if the observed values
+         * show more than a comparison can, for example that a host with another address is still the same machine.
+         */
+        default List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+            return differences;
+        }
+
+        /**
+         * Returns the differences that a planned change to a dependency will cause, although nothing differs yet. For
+         * example, an engine must load an image archive again when the archive is rebuilt. Called for each dependency of an
+         * existing resource.
+         *
+         * @param desired the desired spec of the resource
+         * @param dependencyChange the change to the dependency
+         */
+        default List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+            return List.of();
+        }
+
+        /**
+         * Returns the outputs that follow from a create, update or replacement alone, so that the plan can show them to
+         * dependents. An output that is {@code Value.NOTHING} is known only after apply.
+         *
+         * @param lineage the state's lineage, which salts digests of secrets
+         */
+        default Entries plannedOutputs(Change change, Observed observed, String lineage) {
+            return Entries.NONE;
+        }
+
+        /**
+         * Returns whether the observed values show an interrupted creation, whatever the state says.
+         */
+        default boolean isPartiallyCreated(Entries observed) {
+            return false;
+        }
+    }
+
+    /** A kind whose real name limits moves, or allows two instances at once. */
+    public interface Naming {
+
+        /** Returns the type's own answers, or else the defaults. */
+        static Naming of(ResourceType type) {
+            return type instanceof Naming own ? own : new Naming() {};
+        }
+
+        /**
+         * Returns a clause that explains why the resource cannot move to another address without being changed, or empty if
+         * it can.
+         *
+         * @param spec the stored spec
+         */
+        default Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+            return Optional.empty();
+        }
+
+        /**
+         * Returns a clause that explains why the new instance cannot be created while the old one exists, or empty if the
+         * two can coexist.
+         */
+        default Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
+            return Optional.of("only one " + address.kind() + " with this name can exist at a time");
+        }
+
+        /**
+         * Returns whether a replacement is create-before-destroy by default, provided that {@link #coexistenceConflict} reports no
+         * conflict.
+         */
+        default boolean createsBeforeDestroy() {
+            return false;
+        }
+    }
+
+    /** A kind that does not simply wait for its dependencies. */
+    public interface Sequencing {
+
+        /** Returns the type's own answers, or else the defaults. */
+        static Sequencing of(ResourceType type) {
+            return type instanceof Sequencing own ? own : new Sequencing() {};
+        }
+
+        /**
+         * Returns the steps that prepare a resource for a change to one of its dependencies. For example, a swarm node is
+         * drained before its engine is changed. The steps run before the dependency's change, as the first steps of the
+         * resource's own update, or of its create if an interrupted creation is being resumed. Returns none by default. Has
+         * no side effects.
+         *
+         * @param change the change to the resource itself
+         * @param dependencyChange the change to the dependency
+         */
+        default List<Step> stepsBeforeDependencyChange(
+                Change.Update change, Change dependencyChange, PlanContext context) {
+            return List.of();
+        }
+
+        /**
+         * Returns whether creating or updating the resource waits for this change to a dependency. If not, an {@link
+         * OrderRule} decides the order.
+         */
+        default boolean waitsFor(Change dependencyChange) {
+            return true;
+        }
+
+        /** Returns whether replacing the resource, or destroying it with {@code -target}, can do the same to its dependents. */
+        default boolean replacesDependents() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.skep.swarm.service;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.network.NetworkType;
+import io.skep.swarm.service.placement.Constraint;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.NetworkMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Adapts a service for a rehearsal. On lab hosts it loses what they cannot honor, and what would let its tasks reach a real
+ * system, such as an NFS server.
+ */
+record ServiceCopy(CopyContext copy) {
+
+    /** The constraint keys that identify a node, each with the output that has the real node's value. */
+    private static final Map<String, String> NODE_IDENTITIES =
+            Map.of("node.id", "node_id", "node.ip", "address", "node.hostname", "hostname");
+
+    private static final Set<String> ENGINE_SOCKETS = Set.of("/var/run/docker.sock", "/run/docker.sock");
+    private static final String HOST_NETWORK = "Services are not attached to their hosts' networks.";
+
+    Entries adapt(Entries real) {
+        Entries spec = withCopiedNodes(real);
+        if (copy.simulated()) {
+            return spec;
+        }
+        spec = copy.withLocalLogs(spec, Values.textOf(Values.entriesOf(spec, "log"), "driver"), "log");
+        return withoutResourceNeeds(withoutOutsideMounts(withoutHostNetwork(spec)));
+    }
+
+    /** Returns a stand-in for each network, secret and config that the service uses. */
+    static List<Resource> standIns(Entries spec) {
+        List<Address> used = new ArrayList<>(NetworkMapper.dependencies(spec));
+        used.removeIf(network -> network.is(Kinds.NETWORK) && NetworkType.isPredefined(network));
+        for (String kind : List.of(Kinds.SECRET, Kinds.CONFIG)) {
+            for (Value item : Values.itemsOf(spec, kind)) {
+                if (item instanceof Entries block) {
+                    Values.textOf(block, "source")
+                            .ifPresent(source -> used.add(ObjectNames.resolveReference(kind, source)));
+                }
+            }
+        }
+        return used.stream()
+                .map(address -> new Resource(
+                        address,
+                        address.is(Kinds.NETWORK)
+                                ? Entries.NONE.with("driver", Values.text("overlay"))
+                                : Entries.NONE.with("value", Values.text("placeholder")),
+                        new TreeSet<>(Set.of(Cluster.ADDRESS)),
+                        ""))
+                .toList();
+    }
+
+    /** Points constraints that name a real node at its copy, and records the placement that the copy cannot try. */
+    private Entries withCopiedNodes(Entries real) {
+        Placement placement = Placement.of(real);
+        Entries reservations = Values.entriesOf(Values.entriesOf(real, "resources"), "reservations");
+        boolean needsHardware = placement.claim().reserves()
+                || !placement.platforms().isEmpty()
+                || placement.constraints().stream()
+                        .anyMatch(constraint -> constraint.key().equalsIgnoreCase("node.platform.arch"));
+        if (copy.simulated()
+                && ((needsHardware && !copy.isRealClusterSimulated())
+                        || !Values.entriesOf(reservations, "generic").entries().isEmpty())) {
+            copy.note("Placement by architecture or by reserved resources is not tried.");
+        }
+        if (!(real.get("constraints") instanceof Value.Items(List<Value> constraints))) {
+            return real;
+        }
+        return real.with(
+                "constraints",
+                new Value.Items(constraints.stream()
+                        .flatMap(value -> value instanceof Value.Text(String text)
+                                ? Constraint.parse(text)
+                                        .map(constraint -> forCopy(constraint, value))
+                                        .orElse(Stream.of(value))
+                                : Stream.of(value))
+                        .toList()));
+    }
+
+    private Stream<Value> forCopy(Constraint constraint, Value original) {
+        String key = constraint.key().toLowerCase(Locale.ROOT);
+        String output = NODE_IDENTITIES.get(key);
+        if (output == null) {
+            return Stream.of(original);
+        }
+        Optional<String> host = copy.state().resources().values().stream()
+                .filter(stored -> stored.address().is(Kinds.NODE))
+                .filter(node -> Values.textOf(node.outputs(), output)
+                        .filter(constraint.expected()::equalsIgnoreCase)
+                        .isPresent())
+                .flatMap(node -> copy.state().resource(node.address().host()).stream())
+                .flatMap(stored -> Values.textOf(stored.spec(), "name").stream())
+                .findFirst();
+        if (host.isEmpty() && key.equals("node.ip")) {
+            copy.note("Placement by address range is left out.");
+            return Stream.empty();
+        }
+        return Stream.of(host.filter(name -> !name.equalsIgnoreCase(constraint.expected()))
+                .<Value>map(
+                        name -> Values.text(new Constraint("node.hostname", constraint.mustEqual(), name).toString()))
+                .orElse(original));
+    }
+
+    private Entries withoutHostNetwork(Entries spec) {
+        Entries plain = removeItems(spec, "networks", HOST_NETWORK, ServiceCopy::isPredefined);
+        return removeItems(
+                plain,
+                "network",
+                HOST_NETWORK,
+                item -> item instanceof Entries block && isPredefined(block.get("source")));
+    }
+
+    private static boolean isPredefined(Value reference) {
+        return reference instanceof Value.Text(String text)
+                && NetworkType.isPredefined(ObjectNames.resolveReference(Kinds.NETWORK, text));
+    }
+
+    private Entries withoutOutsideMounts(Entries real) {
+        Entries spec = removeItems(
+                real,
+                "mount",
+                "Bind mounts and cluster volumes are left out.",
+                item -> item instanceof Entries mount
+                        && !Set.of("volume", "tmpfs")
+                                .contains(Values.textOf(mount, "type").orElse("volume"))
+                        && !ENGINE_SOCKETS.contains(
+                                Values.textOf(mount, "source").orElse("")));
+        List<Value> mounts = new ArrayList<>(Values.itemsOf(spec, "mount"));
+        mounts.replaceAll(item -> item instanceof Entries mount ? withEmptyVolume(mount) : item);
+        return mounts.isEmpty() ? spec : spec.with("mount", new Value.Items(mounts));
+    }
+
+    private Entries withEmptyVolume(Entries mount) {
+        if (Values.textOf(mount, "type").orElse("volume").equals("volume")) {
+            copy.note("Volumes start empty.");
+        }
+        return copy.removeWithin(
+                mount,
+                "volume",
+                "Volumes are local, without their drivers and options.",
+                "driver",
+                "options",
+                "subpath");
+    }
+
+    private Entries withoutResourceNeeds(Entries real) {
+        String sizes = "Resource reservations and CPU limits are left out.";
+        String placement = "Placement by platform or node ID is left out.";
+        Entries spec = copy.remove(real, placement, "platforms");
+        spec = removeItems(
+                spec,
+                "constraints",
+                placement,
+                item -> item instanceof Value.Text(String text)
+                        && text.strip().matches("(?i)node\\.(platform\\.arch|id)\\b.*"));
+        if (spec.get("resources") instanceof Entries resources) {
+            spec = spec.with(
+                    "resources",
+                    copy.removeWithin(copy.remove(resources, sizes, "reservations"), "limits", sizes, "cpus"));
+        }
+        return spec;
+    }
+
+    private Entries removeItems(Entries spec, String key, String text, Predicate<Value> isRemoved) {
+        List<Value> items = new ArrayList<>(Values.itemsOf(spec, key));
+        if (!items.removeIf(isRemoved)) {
+            return spec;
+        }
+        copy.note(text);
+        return spec.with(key, new Value.Items(items));
+    }
+}
