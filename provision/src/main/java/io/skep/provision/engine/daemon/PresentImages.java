@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import java.util.HashMap;
 import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -64,12 +65,31 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     /** Returns whether every image of the archive is present under all of its tags. */
     public boolean containsAll(ReadOnlyConnection host, LocalFile file)
             throws IOException, RemoteException, InterruptedException {
-        for (ImageArchive.Image image : file.images().images()) {
-            if (!(usesContainerdStore ? hasContentOf(host, file, image) : hasIdOf(image))) {
+        List<ImageArchive.Image> images = file.images().images();
+        if (!usesContainerdStore || images.isEmpty()) {
+            return images.stream().allMatch(this::hasIdOf);
+        }
+        List<String> names = images.stream().flatMap(image -> namesOf(image).stream()).distinct().toList();
+        if (ids.isEmpty() || !names.stream().allMatch(name -> tags.containsKey(name) || ids.contains(name))) {
+            return false;
+        }
+        Map<String, ImageContent> present = inspect(host, names);
+        for (ImageArchive.Image image : images) {
+            Map<String, ImageContent> contents = contentsOf(file, image);
+            long matches = namesOf(image).stream()
+                    .flatMap(name -> Stream.ofNullable(present.get(name)))
+                    .filter(content -> content.isImageOf(contents, image.id()))
+                    .count();
+            if (matches < Math.max(1, image.tags().size())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Returns the names under which the containerd store may have the image: its tags, or any ID if it has none. */
+    private Collection<String> namesOf(ImageArchive.Image image) {
+        return image.tags().isEmpty() ? ids : image.tags().stream().map(ImageTag::normalize).toList();
     }
 
     private boolean hasIdOf(ImageArchive.Image image) {
@@ -77,12 +97,7 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
                 && image.tags().stream().allMatch(tag -> image.id().equals(tags.get(ImageTag.normalize(tag))));
     }
 
-    private boolean hasContentOf(ReadOnlyConnection host, LocalFile file, ImageArchive.Image image)
-            throws IOException, RemoteException, InterruptedException {
-        List<String> names = image.tags().stream().map(ImageTag::normalize).toList();
-        if (ids.isEmpty() || !tags.keySet().containsAll(names)) {
-            return false;
-        }
+    private static Map<String, ImageContent> contentsOf(LocalFile file, ImageArchive.Image image) throws IOException {
         Map<String, ImageContent> contents = ARCHIVE_CONTENTS.get(image.id());
         if (contents == null) {
             contents = ImageArchive.readContents(file.path());
@@ -90,20 +105,22 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
                 ARCHIVE_CONTENTS.put(id, contents);
             }
         }
-        CommandResult output = host.query(inspectCommand(names.isEmpty() ? ids : names));
-        if (!output.isSuccess()) {
-            throw new RemoteException(
-                    "cannot inspect the engine's images: " + output.stderr().strip(), true);
-        }
-        int matches = 0;
-        for (JsonNode present : JsonMapper.shared().readTree(output.stdout())) {
-            matches += ImageContent.ofInspection(present).isImageOf(contents, image.id()) ? 1 : 0;
-        }
-        return matches >= Math.max(1, names.size());
+        return contents;
     }
 
-    private static Command inspectCommand(Collection<String> names) {
-        return Command.readOnly(Stream.concat(Stream.of("docker", "image", "inspect"), names.stream())
-                .toArray(String[]::new));
+    /** Inspects all images with one command, which answers in the order of its arguments. */
+    private static Map<String, ImageContent> inspect(ReadOnlyConnection host, List<String> names)
+            throws RemoteException, InterruptedException {
+        CommandResult output = host.query(Command.readOnly(
+                Stream.concat(Stream.of("docker", "image", "inspect"), names.stream()).toArray(String[]::new)));
+        if (!output.isSuccess()) {
+            throw new RemoteException("cannot inspect the engine's images: " + output.stderr().strip(), true);
+        }
+        JsonNode answers = JsonMapper.shared().readTree(output.stdout());
+        Map<String, ImageContent> present = new HashMap<>();
+        for (int index = 0; index < Math.min(names.size(), answers.size()); index++) {
+            present.put(names.get(index), ImageContent.ofInspection(answers.get(index)));
+        }
+        return present;
     }
 }
