@@ -2,7 +2,7 @@ package io.skep.cli.view;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.HostOutputs;
 
 /** The name that tables and headings use for a host. */
 public final class HostNames {
@@ -12,7 +12,8 @@ public final class HostNames {
     public static String display(ReadContext context, Address host) {
         String label = host.withoutDeposedSuffix().label();
         return label
-                + Values.textOf(context.outputs(host), "name")
+                + HostOutputs.of(context.outputs(host))
+                        .name()
                         .filter(name -> !name.equals(label))
                         .map(name -> " (" + name + ")")
                         .orElse("")

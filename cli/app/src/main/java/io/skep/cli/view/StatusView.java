@@ -9,6 +9,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Values;
@@ -51,7 +52,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
             Address host = each.address();
             List<String> row = new ArrayList<>(List.of(
                     HostNames.display(context, host),
-                    Values.textOf(context.outputs(host), "address").orElse(""),
+                    HostOutputs.of(context.outputs(host)).address().orElse(""),
                     describeState(host),
                     describeEngine(host)));
             if (!expiries.isEmpty()) {

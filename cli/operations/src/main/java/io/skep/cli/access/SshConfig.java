@@ -8,10 +8,11 @@ import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.ssh.config.SshConfigRenderer;
 import io.skep.provision.ssh.config.SshSyntax;
+import io.skep.swarm.manager.NodeSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,13 +58,13 @@ public final class SshConfig {
      * logs in to its first host. Returns empty if there is no such host to log in to.
      */
     public Optional<String> nextStepHint(State state) {
-        Optional<ResourceState> manager = resources(state, "node")
-                .filter(node -> Values.textOf(node.spec(), "role").equals(Optional.of("manager")))
+        Optional<ResourceState> manager = resources(state, Kinds.NODE)
+                .filter(node -> NodeSpec.of(node.spec()).isManager())
                 .findFirst();
-        Optional<ResourceState> engine = resources(state, "engine").findFirst();
+        Optional<ResourceState> engine = resources(state, Kinds.ENGINE).findFirst();
         Optional<String> dockerCommand = manager.map(_ -> "docker node ls").or(() -> engine.map(_ -> "docker info"));
         return manager.or(() -> engine)
-                .or(() -> resources(state, "host").findFirst())
+                .or(() -> resources(state, Kinds.HOST).findFirst())
                 .map(resource -> state.resources().get(resource.address().host()))
                 .flatMap(host -> hintFor(host, dockerCommand));
     }
@@ -107,7 +108,7 @@ public final class SshConfig {
     }
 
     private static String nameOf(ResourceState host) {
-        return Values.textOf(host.outputs(), "name").orElse(host.address().name());
+        return HostOutputs.of(host.outputs()).name().orElse(host.address().name());
     }
 
     /** Writes the file, creating its directory if needed. Empty content deletes the file. */

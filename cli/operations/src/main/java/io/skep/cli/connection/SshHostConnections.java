@@ -5,8 +5,8 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.ssh.SshConnections;
 import java.time.Duration;
 import java.util.Set;
@@ -63,7 +63,7 @@ public final class SshHostConnections implements HostConnections {
             throws RemoteException, InterruptedException {
         Endpoint endpoint = Endpoint.fromOutputs(outputs)
                 .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
-        return connections.connect(Values.textOf(outputs, "name").orElse(host.name()), endpoint, timeout, onWait);
+        return connections.connect(HostOutputs.of(outputs).name().orElse(host.name()), endpoint, timeout, onWait);
     }
 
     @Override

@@ -10,11 +10,13 @@ import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.task.TaskListing;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,8 @@ import java.util.TreeSet;
  * hold an earlier value of a variable, which only the swarm can tell.
  */
 public final class StoredSecrets {
-    private static final Set<String> SHOWN_KINDS = Set.of("service", "node", "network", "volume", "config", "secret");
+    private static final Set<String> SHOWN_KINDS =
+            Set.of(Kinds.SERVICE, Kinds.NODE, Kinds.NETWORK, Kinds.VOLUME, Kinds.CONFIG, Kinds.SECRET);
 
     private StoredSecrets() {}
 
@@ -52,7 +55,7 @@ public final class StoredSecrets {
                     redactor.registerObserved(present.values(), stored.spec());
                 }
             }
-            if (OpaqueValues.containsSecret(stored.spec().get("image"))) {
+            if (OpaqueValues.containsSecret(ServiceSpec.of(stored.spec()).rawImage())) {
                 sensitiveImages.add(ObjectNames.dockerName(address));
             }
         }

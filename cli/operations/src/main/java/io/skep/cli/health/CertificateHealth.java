@@ -7,6 +7,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.ServerCertificate;
 import io.skep.swarm.status.CertificateExpiry;
@@ -44,7 +45,7 @@ public record CertificateHealth(
     private static final Duration NODE_NOTICE = Duration.ofDays(1);
 
     private static final Map<String, Purpose> BY_RESOURCE_KIND =
-            Map.of("tls", Purpose.TLS_CA, "engine", Purpose.ENGINE, "client", Purpose.CLIENT);
+            Map.of(AuthorityType.KIND, Purpose.TLS_CA, Kinds.ENGINE, Purpose.ENGINE, ClientType.KIND, Purpose.CLIENT);
 
     static List<CertificateHealth> judgeAll(HealthInputs inputs, Remedies remedies) {
         List<CertificateHealth> all = new ArrayList<>();

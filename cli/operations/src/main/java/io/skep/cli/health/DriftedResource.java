@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.node.model.ManualDrain;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.Set;
  */
 public record DriftedResource(Address address, boolean gone, List<String> attributes) {
 
-    private static final Set<String> HOST_KINDS = Set.of("host", "engine", "node");
+    private static final Set<String> HOST_KINDS = Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE);
 
     /** Returns the drift, except for a certificate's status, a stopped host and a drain by {@code skep drain}. */
     static List<DriftedResource> list(RefreshResult refresh) {

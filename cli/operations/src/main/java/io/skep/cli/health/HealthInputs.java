@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.doctor.Finding;
-import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.status.SwarmStatus;
 import java.time.Instant;
@@ -75,7 +75,7 @@ public record HealthInputs(
     /** Returns whether managers need the unlock key after a restart, as far as is known. */
     boolean isAutolocked() {
         return state.resource(Cluster.ADDRESS)
-                        .flatMap(stored -> Values.boolOf(stored.spec(), Autolock.SETTING))
+                        .flatMap(stored -> SwarmSpec.of(stored.spec()).autolock())
                         .orElse(false)
                 || cluster.stream()
                         .flatMap(reading -> reading.probes().values().stream())

@@ -6,8 +6,8 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.model.ManualDrain;
-import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.status.NodeStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +88,7 @@ public record HostHealth(
         String error = own.map(membership -> membership.error().strip()).orElse("");
         String detail = error.isEmpty() ? "" : "its engine reports: " + error;
         if (observed.filter(entry -> entry instanceof Observed.Present(Entries values, Entries _)
-                        && Values.boolOf(values, NodeDocument.SECOND_SWARM).orElse(false))
+                        && ObservedNode.of(values).secondSwarm())
                 .isPresent()) {
             return Optional.of(
                     new Verdict(HostCondition.SECOND_SWARM, "it is left over from before a recovery or a restore"));

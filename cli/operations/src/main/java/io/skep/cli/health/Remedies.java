@@ -5,8 +5,8 @@ import static io.skep.cli.health.Problem.manual;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +102,7 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
                 .filter(this::isManager)
                 .flatMap(host -> inputs.observed(host.address().node()).stream())
                 .anyMatch(node -> node instanceof Observed.Present(Entries values, Entries _)
-                        && Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent());
+                        && ObservedNode.of(values).formerAddress().isPresent());
     }
 
     private boolean isManager(HostHealth host) {

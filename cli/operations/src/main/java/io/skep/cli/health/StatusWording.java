@@ -2,8 +2,11 @@ package io.skep.cli.health;
 
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.tls.AuthorityType;
+import io.skep.provision.tls.ClientType;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +16,7 @@ import java.util.Set;
  * because they are part of the fingerprints of saved plans and of JSON output.
  */
 public final class StatusWording {
-    private static final Set<String> CERTIFICATE_KINDS = Set.of("tls", "client", "engine");
+    private static final Set<String> CERTIFICATE_KINDS = Set.of(AuthorityType.KIND, ClientType.KIND, Kinds.ENGINE);
     private static final Set<String> CERTIFICATE_PATHS = Set.of("certificate", "tls.certificate");
     private static final Map<String, String> PHRASES = Map.of(
             "ends on ", "expires on ",

@@ -12,9 +12,8 @@ import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.EngineOutage;
-import io.skep.swarm.node.model.NodeDocument;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +108,6 @@ final class PlanIndex implements PlanContext {
     }
 
     static boolean isManager(Entries node) {
-        return Values.textOf(node, "role").equals(Optional.of(NodeDocument.MANAGER));
+        return NodeSpec.of(node).isManager();
     }
 }

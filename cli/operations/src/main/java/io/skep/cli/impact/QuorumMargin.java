@@ -4,16 +4,16 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.JoinNode;
 import io.skep.swarm.node.membership.PromoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
-import io.skep.swarm.node.model.NodeDocument;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -91,21 +91,18 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
 
     /** Returns whether this is a stopped host or engine. Its change starts it again. */
     private static boolean isStopped(PlanIndex index, Address address) {
-        return switch (address.kind()) {
-            case "host" -> !Values.boolOf(index.before(address), "ready").orElse(true);
-            case "engine" -> !Values.boolOf(index.before(address), "running").orElse(true);
-            default -> false;
-        };
+        return address.is(Kinds.HOST)
+                ? !HostOutputs.of(index.before(address)).ready().orElse(true)
+                : address.is(Kinds.ENGINE)
+                        && !Values.boolOf(index.before(address), "running").orElse(true);
     }
 
     private static boolean isDown(PlanIndex index, Address node) {
-        Entries before = index.before(node);
         return index.wasUnreachable(node)
                 || index.wasUnreachable(node.host())
                 || (index.wasUnreachable(node.engine()) && !isStopped(index, node.host()))
                 || index.change(node.host()) instanceof Change.Create
-                || !Values.boolOf(before, NodeDocument.JOINED).orElse(true)
-                || Values.boolOf(before, NodeDocument.LOCKED).orElse(false);
+                || !ObservedNode.of(index.before(node)).isWorking();
     }
 
     private static ManagerCount count(Set<Address> managers, Set<Address> down) {

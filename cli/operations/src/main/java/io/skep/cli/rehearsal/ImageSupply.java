@@ -20,6 +20,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ final class ImageSupply {
             }
             for (Resource resource : resources) {
                 if (resource.address().is(Kinds.SERVICE)
-                        && resource.spec().get("image") instanceof Value.Text(String name)) {
+                        && ServiceSpec.of(resource.spec()).rawImage() instanceof Value.Text(String name)) {
                     ImageName image = new ImageName(name);
                     if (!copiedNames.containsKey(name)
                             && (image.hasDigest() || !preloaded.contains(ImageTag.normalize(name)))) {
@@ -87,20 +88,19 @@ final class ImageSupply {
     /** Returns the resource with the saved images in place of the real ones. */
     Resource useIn(Resource resource) {
         Entries spec = resource.spec();
-        return resource.withSpec(
-                switch (resource.address().kind()) {
-                    case "engine" ->
-                        spec.with(
-                                "preload",
-                                Values.texts(Stream.concat(existingArchives(resource).stream(), archives.stream())
-                                        .toList()));
-                    case "service" ->
-                        (spec.get("image") instanceof Value.Text(String name)
-                                        ? spec.with("image", Values.text(copiedNames.getOrDefault(name, name)))
-                                        : spec)
-                                .with("resolve_image", Values.text("never"));
-                    default -> spec;
-                });
+        if (resource.address().is(Kinds.ENGINE)) {
+            return resource.withSpec(spec.with(
+                    "preload",
+                    Values.texts(Stream.concat(existingArchives(resource).stream(), archives.stream())
+                            .toList())));
+        } else if (resource.address().is(Kinds.SERVICE)) {
+            Value image = ServiceSpec.of(spec).rawImage();
+            Value copied = image instanceof Value.Text(String name)
+                    ? Values.text(copiedNames.getOrDefault(name, name))
+                    : image;
+            return resource.withSpec(spec.with("image", copied).with("resolve_image", Values.text("never")));
+        }
+        return resource;
     }
 
     private List<String> existingArchives(Resource resource) {

@@ -4,6 +4,7 @@ import io.skep.drivers.SshKey;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -49,6 +50,6 @@ public final class SimulatedEndpoint {
     }
 
     static String hostName(Address host, Entries outputs) {
-        return Values.textOf(outputs, "name").orElse(host.name());
+        return HostOutputs.of(outputs).name().orElse(host.name());
     }
 }

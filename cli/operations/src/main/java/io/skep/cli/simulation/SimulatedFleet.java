@@ -9,10 +9,10 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.resource.OnHostType;
@@ -392,7 +392,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         int machineNumber = SimulatedEndpoint.machineNumber(host, outputs);
         String name = SimulatedEndpoint.hostName(host, outputs);
         faultInjectorFor(machineNumber).before(name, "look");
-        if (!Values.textOf(outputs, "address")
+        if (!HostOutputs.of(outputs)
+                        .address()
                         .orElse("")
                         .equals(requireReachable(machineNumber, name).engine().address())
                 && machines.findByNumber(machineNumber)

@@ -6,16 +6,18 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SchemaDecoder;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Applies the {@code world} block of a test run. The block lists events, such as reboots and network outages, that are
@@ -34,6 +36,16 @@ final class InjectedEvents {
             Attribute.optional("pass", new Type.Duration(), "How far to advance the simulated clock."),
             FAULTS);
 
+    private static final SpecReader<Events> READER = SpecReader.of(Events.class, SCHEMA);
+
+    private record Events(
+            List<String> vanish,
+            List<String> reboot,
+            List<String> cut,
+            List<String> fillDisk,
+            Optional<Duration> pass,
+            Entries faults) {}
+
     private final Block block;
     private final Diagnostics diagnostics;
 
@@ -48,7 +60,7 @@ final class InjectedEvents {
 
     /** Injects the events. Injects none if the block has errors. */
     void inject(TestSandbox sandbox, ExpressionSession expressions) throws InterruptedException {
-        Entries events = SchemaDecoder.decode(
+        Events events = READER.read(SchemaDecoder.decode(
                         block.body(),
                         SCHEMA,
                         block.title(),
@@ -60,24 +72,30 @@ final class InjectedEvents {
                             return result.value();
                         },
                         diagnostics)
-                .values();
-        Entries faults = Values.entriesOf(events, "faults");
+                .values());
         new SimulatedDriver()
-                .problems(Entries.NONE.with("faults", faults))
+                .problems(Entries.NONE.with("faults", events.faults()))
                 .forEach(problem -> diagnostics.error("Invalid faults", problem, rangeOf("faults")));
-        for (String event : Set.of("vanish", "reboot", "cut", "fill_disk")) {
-            Values.textsOf(events, event).stream()
-                    .filter(host -> sandbox.resolveHostName(host).isEmpty())
-                    .forEach(host -> diagnostics.error(
-                            "No such host",
-                            "Host " + host + " does not exist in the simulation before this run. "
-                                    + (sandbox.hostNames().isEmpty()
-                                            ? "No hosts exist yet."
-                                            : "Existing hosts: " + String.join(", ", sandbox.hostNames()) + "."),
-                            rangeOf(event)));
-        }
+        new TreeMap<>(Map.of(
+                        "vanish",
+                        events.vanish(),
+                        "reboot",
+                        events.reboot(),
+                        "cut",
+                        events.cut(),
+                        "fill_disk",
+                        events.fillDisk()))
+                .forEach((event, hosts) -> hosts.stream()
+                        .filter(host -> sandbox.resolveHostName(host).isEmpty())
+                        .forEach(host -> diagnostics.error(
+                                "No such host",
+                                "Host " + host + " does not exist in the simulation before this run. "
+                                        + (sandbox.hostNames().isEmpty()
+                                                ? "No hosts exist yet."
+                                                : "Existing hosts: " + String.join(", ", sandbox.hostNames()) + "."),
+                                rangeOf(event))));
         if (!diagnostics.hasErrors()) {
-            applyEvents(sandbox, events, faults);
+            applyEvents(sandbox, events);
         }
     }
 
@@ -88,21 +106,18 @@ final class InjectedEvents {
                 .orElse(block.header());
     }
 
-    private static void applyEvents(TestSandbox sandbox, Entries events, Entries faults) throws InterruptedException {
-        for (String host : Values.textsOf(events, "vanish")) {
+    private static void applyEvents(TestSandbox sandbox, Events events) throws InterruptedException {
+        for (String host : events.vanish()) {
             sandbox.destroyHost(host);
         }
-        Values.textsOf(events, "reboot").forEach(sandbox::reboot);
-        Values.textsOf(events, "cut").forEach(sandbox::disconnect);
-        Values.textsOf(events, "fill_disk").forEach(sandbox::fillDisk);
-        Optional<Duration> timeToAdvance = Values.textOf(events, "pass")
-                .flatMap(DurationSyntax::nanoseconds)
-                .map(Duration::ofNanos);
-        if (timeToAdvance.isPresent()) {
-            sandbox.advanceClock(timeToAdvance.get());
+        events.reboot().forEach(sandbox::reboot);
+        events.cut().forEach(sandbox::disconnect);
+        events.fillDisk().forEach(sandbox::fillDisk);
+        if (events.pass().isPresent()) {
+            sandbox.advanceClock(events.pass().get());
         }
-        if (!faults.equals(Entries.NONE)) {
-            sandbox.injectFaults(SimulatedDriver.encodeFaults(faults));
+        if (!events.faults().equals(Entries.NONE)) {
+            sandbox.injectFaults(SimulatedDriver.encodeFaults(events.faults()));
         }
     }
 }

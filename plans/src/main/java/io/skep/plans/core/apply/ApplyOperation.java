@@ -1,6 +1,5 @@
 package io.skep.plans.core.apply;
 
-import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
@@ -69,38 +68,20 @@ public final class ApplyOperation {
      *     has not waited for the user
      */
     public ApplyResult run(Plan plan, Optional<RefreshSnapshot> planned) throws InterruptedException {
-        SecretDigest digests = new SecretDigest(plan.lineage());
-        StoredJson json = new StoredJson(digests, context.types());
-        StalePlanCheck staleCheck =
-                new StalePlanCheck(plan, digests, context.types(), new LocalPaths(context.directory()));
+        StalePlanCheck staleCheck = new StalePlanCheck(
+                plan, new SecretDigest(plan.lineage()), context.types(), new LocalPaths(context.directory()));
         try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
-            // Moves and imports change what is read, and -refresh=false has read nothing.
-            boolean reusable =
-                    plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
-            RefreshSnapshot refresh =
-                    planned.isPresent() && reusable ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
-            State state = withUpdates(stored, plan.metadata().stateUpdates());
+            RefreshSnapshot refresh = planned.isPresent() && canReuseRefresh(plan)
+                    ? planned.get()
+                    : refreshAsPlanned(stored, plan, staleCheck);
             staleCheck.checkSecrets(
                     new DeferredValues(context.resolver(), refresh.outputs()::get, context.redactor()::register));
-            RefreshView view =
-                    new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
-            preflight.check(plan, new DefaultPreflightContext(view, context.redactor()));
-            plan.desired().values().forEach(resource -> context.redactor().registerSecretsIn(resource.spec()));
-            JournalEntries journalEntries = new JournalEntries(plan, refresh.outputs(), context.resolver());
-            List<JournalEntry> refreshEntries = journalEntries.refreshEntries(state, refresh.observed(), json);
-            DeferredConditions conditions = new DeferredConditions(
-                    plan.metadata(), new DeferredValues(context.resolver(), refresh.outputs()::get));
-            if (plan.steps().isEmpty()
-                    && refreshEntries.isEmpty()
-                    && plan.metadata().stateUpdates().isEmpty()
-                    && journalEntries.outputEntries(state).isEmpty()) {
-                List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
-                return new ApplyResult(state, List.of(), failures, List.of(), false, conditions.evaluateChecks());
-            }
-            return applyWithJournal(
-                    plan, new InitialState(stored, state), refresh, journalEntries, refreshEntries, json, conditions);
+            State state = withUpdates(stored, plan.metadata().stateUpdates());
+            checkPreflight(plan, state, refresh);
+            Execution execution = new Execution(plan, stored, state, refresh);
+            return execution.changesNothing() ? execution.checkConditions() : execution.run();
         } catch (JournalWriter.WriteException e) {
             throw e.unwrap();
         }
@@ -120,9 +101,6 @@ public final class ApplyOperation {
         });
     }
 
-    /** The state as stored, and the state after the plan's state updates have been applied to it. */
-    private record InitialState(State stored, State afterUpdates) {}
-
     /**
      * Repeats the refresh that planning did, and rejects the plan if the results differ. Old instances are moved to
      * their deposed addresses only after the refresh, as during planning, because a service's observed state depends on
@@ -140,95 +118,141 @@ public final class ApplyOperation {
         return refresh;
     }
 
+    /** Moves and imports change what is read, and -refresh=false has read nothing. */
+    private static boolean canReuseRefresh(Plan plan) {
+        return plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
+    }
+
+    private void checkPreflight(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
+        RefreshView view =
+                new RefreshView(context, state.ownership(plan.topology()), refresh.outputs(), refresh.observed());
+        preflight.check(plan, new DefaultPreflightContext(view, context.redactor()));
+        plan.desired().values().forEach(resource -> context.redactor().registerSecretsIn(resource.spec()));
+    }
+
     private static State withUpdates(State stored, List<JournalEntry> updates) {
         StateBuilder builder = new StateBuilder(stored);
         updates.forEach(update -> builder.apply(stored.serial(), update));
         return builder.build();
     }
 
-    private ApplyResult applyWithJournal(
-            Plan plan,
-            InitialState initial,
-            RefreshSnapshot refresh,
-            JournalEntries journalEntries,
-            List<JournalEntry> refreshEntries,
-            StoredJson json,
-            DeferredConditions conditions) {
-        Journal journal = context.store().openJournal(initial.stored(), plan.topology(), PlanFile.checksum(plan, json));
-        journal.announce(PlannedRunChanges.of(plan, context.redactor()));
-        JournalWriter writer = new JournalWriter(journal, initial.stored(), plan.topology());
-        List<JournalEntry> initialEntries = new ArrayList<>(plan.metadata().stateUpdates());
-        initialEntries.addAll(refreshEntries);
-        if (!initialEntries.isEmpty()) {
-            writer.append(initialEntries);
-        }
-        PlanExecutor.ExecutionResult result =
-                execute(plan, initial.afterUpdates(), refresh, journalEntries, writer, json, conditions);
-        result.fatalError().ifPresent(cause -> {
-            throw new JournalWriter.WriteException(cause);
-        });
-        closeJournal(journal, writer, result, journalEntries);
-        List<ApplyResult.Failure> failures = new ArrayList<>(result.failed().stream()
-                .map(entry -> new ApplyResult.Failure(
-                        entry.step().id(),
-                        entry.step().step().address(),
-                        entry.step().step().title(),
-                        entry.error(),
-                        entry.convergenceOutcome(),
-                        entry.shortage(),
-                        entry.nextSteps()))
-                .toList());
-        List<Diagnostic> warnings = new ArrayList<>();
-        if (failures.isEmpty() && result.skipped().isEmpty()) {
-            Set<Address> touched =
-                    plan.steps().stream().map(entry -> entry.step().address()).collect(Collectors.toSet());
-            failures.addAll(conditions.checkUntouched(touched));
-            warnings.addAll(conditions.evaluateChecks());
-        }
-        return new ApplyResult(
-                writer.state(), result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
-    }
+    /** The stages that follow the checks. Only these write anything. */
+    private final class Execution {
+        private final Plan plan;
+        private final State stored;
+        private final State state;
+        private final RefreshSnapshot refresh;
+        private final StoredJson json;
+        private final JournalEntries entries;
+        private final DeferredConditions conditions;
+        private final List<JournalEntry> initialEntries;
 
-    private PlanExecutor.ExecutionResult execute(
-            Plan plan,
-            State state,
-            RefreshSnapshot refresh,
-            JournalEntries journalEntries,
-            JournalWriter writer,
-            StoredJson json,
-            DeferredConditions conditions) {
-        Ownership ownership = state.ownership(plan.topology());
-        Set<Address> deleted = plan.changes().stream()
-                .filter(Change.Delete.class::isInstance)
-                .map(Change::address)
-                .collect(Collectors.toSet());
-        RefreshView view = new RefreshView(
-                context, ownership, refresh.outputs(), refresh.observed(), new RefreshCache(), deleted::contains);
-        StepRunner runner = new StepRunner(view, writer, journalEntries, conditions, json, stopSignal);
-        return new PlanExecutor(
-                        plan.steps(),
-                        plan.desired().isEmpty(),
-                        runner,
-                        context.parallelism(),
-                        stopSignal,
-                        context.listener())
-                .run();
-    }
-
-    private void closeJournal(
-            Journal journal, JournalWriter writer, PlanExecutor.ExecutionResult result, JournalEntries journalEntries) {
-        boolean complete = result.failed().isEmpty() && result.skipped().isEmpty();
-        List<JournalEntry> finalEntries = new ArrayList<>();
-        if (complete) {
-            finalEntries.addAll(journalEntries.outputEntries(writer.state()));
+        /** {@code state} is the stored state with the plan's moves and imports. */
+        Execution(Plan plan, State stored, State state, RefreshSnapshot refresh) {
+            this.plan = plan;
+            this.stored = stored;
+            this.state = state;
+            this.refresh = refresh;
+            json = new StoredJson(new SecretDigest(plan.lineage()), context.types());
+            entries = new JournalEntries(plan, refresh.outputs(), context.resolver());
+            initialEntries = new ArrayList<>(plan.metadata().stateUpdates());
+            initialEntries.addAll(entries.refreshEntries(state, refresh.observed(), json));
+            conditions = new DeferredConditions(
+                    plan.metadata(), new DeferredValues(context.resolver(), refresh.outputs()::get));
         }
-        finalEntries.add(
-                new JournalEntry.Closed(complete ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
-        writer.append(finalEntries);
-        journal.close(writer.state());
-    }
 
-    private boolean wasInterrupted(PlanExecutor.ExecutionResult result) {
-        return stopSignal.requestCount() > 0 && !result.skipped().isEmpty();
+        boolean changesNothing() {
+            return plan.steps().isEmpty()
+                    && initialEntries.isEmpty()
+                    && entries.outputEntries(state).isEmpty();
+        }
+
+        ApplyResult checkConditions() {
+            List<ApplyResult.Failure> failures = conditions.checkUntouched(Set.of());
+            return new ApplyResult(state, List.of(), failures, List.of(), false, conditions.evaluateChecks());
+        }
+
+        ApplyResult run() {
+            Journal journal = context.store().openJournal(stored, plan.topology(), PlanFile.checksum(plan, json));
+            JournalWriter writer = recordStart(journal);
+            PlanExecutor.ExecutionResult result = executeSteps(writer);
+            recordEnd(writer, result);
+            journal.close(writer.state());
+            return report(writer.state(), result);
+        }
+
+        private JournalWriter recordStart(Journal journal) {
+            journal.announce(PlannedRunChanges.of(plan, context.redactor()));
+            JournalWriter writer = new JournalWriter(journal, stored, plan.topology());
+            if (!initialEntries.isEmpty()) {
+                writer.append(initialEntries);
+            }
+            return writer;
+        }
+
+        private PlanExecutor.ExecutionResult executeSteps(JournalWriter writer) {
+            Set<Address> deleted = plan.changes().stream()
+                    .filter(Change.Delete.class::isInstance)
+                    .map(Change::address)
+                    .collect(Collectors.toSet());
+            RefreshView view = new RefreshView(
+                    context,
+                    state.ownership(plan.topology()),
+                    refresh.outputs(),
+                    refresh.observed(),
+                    new RefreshCache(),
+                    deleted::contains);
+            StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal);
+            PlanExecutor.ExecutionResult result = new PlanExecutor(
+                            plan.steps(),
+                            plan.desired().isEmpty(),
+                            runner,
+                            context.parallelism(),
+                            stopSignal,
+                            context.listener())
+                    .run();
+            result.fatalError().ifPresent(cause -> {
+                throw new JournalWriter.WriteException(cause);
+            });
+            return result;
+        }
+
+        private void recordEnd(JournalWriter writer, PlanExecutor.ExecutionResult result) {
+            List<JournalEntry> last =
+                    new ArrayList<>(isComplete(result) ? entries.outputEntries(writer.state()) : List.of());
+            last.add(new JournalEntry.Closed(
+                    isComplete(result) ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
+            writer.append(last);
+        }
+
+        private ApplyResult report(State after, PlanExecutor.ExecutionResult result) {
+            List<ApplyResult.Failure> failures = new ArrayList<>(result.failed().stream()
+                    .map(entry -> new ApplyResult.Failure(
+                            entry.step().id(),
+                            entry.step().step().address(),
+                            entry.step().step().title(),
+                            entry.error(),
+                            entry.convergenceOutcome(),
+                            entry.shortage(),
+                            entry.nextSteps()))
+                    .toList());
+            List<Diagnostic> warnings = new ArrayList<>();
+            if (isComplete(result)) {
+                failures.addAll(conditions.checkUntouched(plan.steps().stream()
+                        .map(entry -> entry.step().address())
+                        .collect(Collectors.toSet())));
+                warnings.addAll(conditions.evaluateChecks());
+            }
+            return new ApplyResult(
+                    after, result.completed(), failures, result.skipped(), wasInterrupted(result), warnings);
+        }
+
+        private static boolean isComplete(PlanExecutor.ExecutionResult result) {
+            return result.failed().isEmpty() && result.skipped().isEmpty();
+        }
+
+        private boolean wasInterrupted(PlanExecutor.ExecutionResult result) {
+            return stopSignal.requestCount() > 0 && !result.skipped().isEmpty();
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import java.util.HashMap;
 import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -11,6 +10,7 @@ import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,7 +69,10 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
         if (!usesContainerdStore || images.isEmpty()) {
             return images.stream().allMatch(this::hasIdOf);
         }
-        List<String> names = images.stream().flatMap(image -> namesOf(image).stream()).distinct().toList();
+        List<String> names = images.stream()
+                .flatMap(image -> namesOf(image).stream())
+                .distinct()
+                .toList();
         if (ids.isEmpty() || !names.stream().allMatch(name -> tags.containsKey(name) || ids.contains(name))) {
             return false;
         }
@@ -89,7 +92,9 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
 
     /** Returns the names under which the containerd store may have the image: its tags, or any ID if it has none. */
     private Collection<String> namesOf(ImageArchive.Image image) {
-        return image.tags().isEmpty() ? ids : image.tags().stream().map(ImageTag::normalize).toList();
+        return image.tags().isEmpty()
+                ? ids
+                : image.tags().stream().map(ImageTag::normalize).toList();
     }
 
     private boolean hasIdOf(ImageArchive.Image image) {
@@ -111,10 +116,12 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     /** Inspects all images with one command, which answers in the order of its arguments. */
     private static Map<String, ImageContent> inspect(ReadOnlyConnection host, List<String> names)
             throws RemoteException, InterruptedException {
-        CommandResult output = host.query(Command.readOnly(
-                Stream.concat(Stream.of("docker", "image", "inspect"), names.stream()).toArray(String[]::new)));
+        CommandResult output =
+                host.query(Command.readOnly(Stream.concat(Stream.of("docker", "image", "inspect"), names.stream())
+                        .toArray(String[]::new)));
         if (!output.isSuccess()) {
-            throw new RemoteException("cannot inspect the engine's images: " + output.stderr().strip(), true);
+            throw new RemoteException(
+                    "cannot inspect the engine's images: " + output.stderr().strip(), true);
         }
         JsonNode answers = JsonMapper.shared().readTree(output.stdout());
         Map<String, ImageContent> present = new HashMap<>();

@@ -10,8 +10,8 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostChecks;
 import io.skep.provision.doctor.HostInspection;
@@ -56,7 +56,7 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
         List<LegacyStatus> legacy = new ArrayList<>();
         Map<String, String> displayNames = new HashMap<>();
         for (Address host : hosts.hosts()) {
-            String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+            String name = HostOutputs.of(context.outputs(host)).nameOr(host);
             displayNames.put(name, HostNames.display(context, host));
             if (hosts.observed().get(host) instanceof Observed.Absent) {
                 continue;

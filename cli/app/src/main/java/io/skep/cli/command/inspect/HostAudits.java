@@ -11,9 +11,9 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.audit.AuditProbe;
 import io.skep.provision.audit.HostAudit;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class HostAudits {
 
     private static HostResult auditHost(ReadContext context, Address host, Entries engineSpec)
             throws InterruptedException {
-        String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+        String name = HostOutputs.of(context.outputs(host)).nameOr(host);
         try {
             return new HostResult(
                     name,

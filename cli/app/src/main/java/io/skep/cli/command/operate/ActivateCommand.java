@@ -14,8 +14,8 @@ import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.HostSelection;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,9 +87,8 @@ public final class ActivateCommand implements Callable<Integer> {
      */
     private static String driftNote(Topology topology, List<Address> nodes) {
         List<String> drifted = nodes.stream()
-                .filter(node -> Values.textOf(DrainCommand.configuredSpec(topology, node), "availability")
-                        .filter(availability -> !availability.equals("active"))
-                        .isPresent())
+                .filter(node -> !NodeSpec.of(DrainCommand.configuredSpec(topology, node))
+                        .isActive())
                 .map(Address::label)
                 .toList();
         return drifted.isEmpty()

@@ -13,9 +13,9 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostSelection;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,9 +113,7 @@ public final class DrainCommand implements Callable<Integer> {
 
     private String nextStepHint(CommandSession session, Topology topology, List<Address> nodes) {
         boolean matchesTopology = nodes.stream()
-                .allMatch(node -> Values.textOf(configuredSpec(topology, node), "availability")
-                        .filter("drain"::equals)
-                        .isPresent());
+                .allMatch(node -> NodeSpec.of(configuredSpec(topology, node)).isDrained());
         return matchesTopology
                 ? " This matches the topology."
                 : " The next apply will reactivate drained hosts. To keep them drained, set availability ="

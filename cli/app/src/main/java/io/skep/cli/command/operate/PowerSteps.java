@@ -10,10 +10,11 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.ShutdownPlan;
 import io.skep.swarm.node.drain.DrainOperations;
 import io.skep.swarm.node.model.ManualDrain;
@@ -133,9 +134,7 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
 
     /** Returns whether the topology leaves the node's availability unset or sets it to {@code active}. */
     private boolean isConfiguredActive(Address node) {
-        return Values.textOf(DrainCommand.configuredSpec(topology, node), "availability")
-                .filter(availability -> !availability.equals("active"))
-                .isEmpty();
+        return NodeSpec.of(DrainCommand.configuredSpec(topology, node)).isActive();
     }
 
     /**
@@ -151,6 +150,6 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     private String privateAddress(Address host) {
-        return Values.textOf(context.outputs(host), "private_address").orElse("");
+        return HostOutputs.of(context.outputs(host)).privateAddress().orElse("");
     }
 }

@@ -9,11 +9,14 @@ import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
+import io.skep.plans.expiry.Expiry;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.hook.HookType;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.adopt.AdoptedTopology;
 import io.skep.swarm.adopt.HostBlockEditor;
 import io.skep.swarm.adopt.LiveSwarm;
@@ -33,7 +36,8 @@ import java.util.stream.Stream;
 final class AdoptWorkflow {
 
     private static final String HOSTS_FILE = "hosts.hcl";
-    private static final Set<String> ALLOWED_KINDS = Set.of("host", "engine", "archive", "expiry", "hook");
+    private static final Set<String> ALLOWED_KINDS =
+            Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.ARCHIVE, Expiry.ADDRESS.kind(), HookType.KIND);
 
     private final CommandSession session;
     private final String outputFile;
@@ -81,7 +85,8 @@ final class AdoptWorkflow {
         TreeMap<String, String> addresses = new TreeMap<>();
         for (SwarmMember member : discovery.live().members()) {
             Optional<String> knownAddress = member.host()
-                    .flatMap(host -> Values.textOf(discovery.context().outputs(host), "address"));
+                    .flatMap(host ->
+                            HostOutputs.of(discovery.context().outputs(host)).address());
             addresses.put(
                     HostBlockWriter.uniqueLabel(member.hostname(), addresses), knownAddress.orElse(member.address()));
         }
@@ -113,7 +118,7 @@ final class AdoptWorkflow {
         SortedMap<Address, String> unmanagedResources() {
             TreeMap<Address, String> unmanaged = new TreeMap<>();
             for (Address host : live.hostBlocks().keySet()) {
-                String id = Values.textOf(context.outputs(host), "id").orElse("");
+                String id = HostOutputs.of(context.outputs(host)).id().orElse("");
                 Stream.of(host, host.engine())
                         .filter(address -> state.resource(address).isEmpty())
                         .forEach(address -> unmanaged.put(address, id));

@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
 
     private static String withoutAddress(String text, Address address) {
         String result = text;
-        for (String kind : List.of("host", "engine", "node")) {
+        for (String kind : List.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE)) {
             if (result.contains(kind + ".")) {
                 String own = address.as(kind).toString();
                 String quoted = own.replace("\\", "\\\\").replace("\"", "\\\"");

@@ -5,6 +5,7 @@ import io.skep.cli.health.HealthInputs;
 import io.skep.cli.health.HostHealth;
 import io.skep.cli.health.Problem;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SwarmOverview;
@@ -52,7 +53,7 @@ record HostRow(
                 output(inputs, address, "address"),
                 inputs.state()
                         .resource(address)
-                        .flatMap(stored -> Values.textOf(stored.spec(), "driver"))
+                        .flatMap(stored -> HostOutputs.of(stored.spec()).driver())
                         .orElse(""),
                 host.node().map(NodeStatus::role).orElseGet(() -> output(inputs, address.node(), "role")),
                 host.node()

@@ -1,8 +1,7 @@
 package io.skep.cli.ui.page;
 
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.VolumeListing.ListedVolume;
 import io.skep.swarm.task.TaskInfo;
@@ -34,13 +33,13 @@ record VolumeRow(
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}");
 
     /** A service's mount of a volume, and the hosts on which its tasks run. */
-    private record VolumeUse(String service, Entries mount, Set<Address> hosts) {
+    private record VolumeUse(String service, ServiceSpec.Mount mount, Set<Address> hosts) {
         String source() {
-            return Values.textOf(mount, "source").orElse("");
+            return mount.source().orElse("");
         }
 
         boolean isOfType(String type) {
-            return Values.textOf(mount, "type").equals(Optional.of(type));
+            return mount.type().equals(type);
         }
 
         boolean matches(ListedVolume volume) {
@@ -60,12 +59,10 @@ record VolumeRow(
 
         /** Returns the volumes that its running tasks have, which the last listing may not know yet. */
         Stream<ListedVolume> implied() {
-            Entries settings = Values.entriesOf(mount, "volume");
-            String driver = Values.textOf(settings, "driver")
-                    .filter(name -> !name.isEmpty())
-                    .orElse("local");
-            boolean external = !driver.equals("local")
-                    || !Values.textMapOf(settings, "options").isEmpty();
+            String driver =
+                    mount.volume().driver().isEmpty() ? "local" : mount.volume().driver();
+            boolean external =
+                    !driver.equals("local") || !mount.volume().options().isEmpty();
             return hosts.stream()
                     .filter(_ -> isOfType("volume") && !source().isEmpty() && !source().contains("{{"))
                     .map(host -> new ListedVolume(source(), driver, Optional.of(host), "", external));
@@ -89,9 +86,9 @@ record VolumeRow(
                 .collect(Collectors.groupingBy(
                         TaskInfo::service, Collectors.flatMapping(task -> task.host().stream(), Collectors.toSet())));
         return swarm.details().entrySet().stream()
-                .flatMap(service -> Values.itemsOf(service.getValue().attributes(), "mount").stream()
-                        .map(mount -> new VolumeUse(
-                                service.getKey(), (Entries) mount, hosts.getOrDefault(service.getKey(), Set.of()))))
+                .flatMap(service -> ServiceSpec.of(service.getValue().attributes()).mounts().stream()
+                        .map(mount ->
+                                new VolumeUse(service.getKey(), mount, hosts.getOrDefault(service.getKey(), Set.of()))))
                 .toList();
     }
 
